@@ -120,7 +120,8 @@ export function drawPoolVolume(b: Brush, { name, x, y, w, h }: VolumeBox) {
   const title = fit(name, w / 3, sans(15, 600));
   const after = textWidth(title, sans(15, 600)) + 14;
   const state = firstThatFits([status.word, status.word.replace('Online, with ', '')], w - after - 8, sans(13, 600));
-  const tolerance = fit(pooled.tolerance ?? '', w - 8, sans(13));
+  const risk = pooled.tolerance ?? '';
+  const tolerance = firstThatFits([risk, risk.replace('Goes offline', 'Offline').replace(' (no quorum)', '')], w - 8, sans(13));
   const vms = volume.disks.map((disk) => `${b.view.vms[disk.vm]?.title ?? disk.vm}${disk.copied === undefined ? '' : ' (being copied)'}`);
   const fitting = (texts: string[], room: number) => texts.find((text) => textWidth(text, sans(13)) <= room);
   const kind = fitting([`${resiliency}, ${volume.usedText}`, resiliency], w - after - textWidth(state, sans(13, 600)) - 20);

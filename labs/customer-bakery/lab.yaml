@@ -63,7 +63,7 @@ checks:
     points: 16
     why: "Two nodes need a witness that is available whenever one of them can fail."
     acceptance:
-      - title: The other hosts carry on when any one fails, also while it is night.
+      - title: The other hosts carry on when any one fails, also at night.
         forEach: *nodes
         script:
           - { expect: "cluster.up && ['RECIPES', 'TILLS'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }

@@ -29,6 +29,7 @@ public record SubjectEvidence(CoursePlan course, Map<AttemptId, IncidentRecord> 
                         unit.title(),
                         attempts.stream()
                                 .flatMap(attempt -> evidence(unit, attempt))
+                                .distinct()
                                 .toList()))
                 .toList();
     }

@@ -139,11 +139,13 @@ final class ResultHead extends Header {
 
     /// In an exam nothing is told before the end but how far it is.
     private static Div later(Result result) {
+        Div steps = figure(
+                result.isOver() ? "" : "So far",
+                Long.toString(result.view().doneSteps()),
+                "of " + result.lab().steps().size() + " steps complete");
+        steps.setVisible(!result.lab().hasAcceptanceTests()); // Submitting completes their step, whatever they find.
         Div told = new Div(
-                figure(
-                        result.isOver() ? "" : "So far",
-                        Long.toString(result.view().doneSteps()),
-                        "of " + result.lab().steps().size() + " steps complete"),
+                steps,
                 new Paragraph(
                         result.withheld()
                                 ? "Your score appears when your instructor releases the grades."

@@ -16,6 +16,7 @@ import io.faultline.lab.AuthoredLabIds;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.lab.course.CourseUnit;
+import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.lab.course.WhatIfLink;
 import io.faultline.ui.admission.PageAdmission;
 import io.faultline.ui.course.grades.AttemptLabs;
@@ -147,7 +148,9 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         var reference = references.of(attempt);
         LearningPath path = labs.path();
         Optional<NextStep> next = NextStep.inCourse(labs, labId)
-                .or(() -> path.next(labId, submittedLabs()).map(NextStep::toLab));
+                .or(() -> labId.equals(FinalExamPlan.BUILD_ID)
+                        ? Optional.empty()
+                        : path.next(labId, submittedLabs()).map(NextStep::toLab));
         boolean assigned = assignedLabs.open().contains(labId)
                 && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));
         Restrictions restrictions = workbench.restrictions();

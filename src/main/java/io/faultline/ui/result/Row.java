@@ -68,7 +68,9 @@ record Row(
         boolean done = shown.progress().stepDone() && !shown.progress().skipped();
         Row automatic = new Row(
                 TaskWords.resultTitle(result.lab(), check, id -> isShownAsPassed(result, id)),
-                result.showsPoints() ? CheckState.of(shown.state()) : done ? CheckState.DONE : CheckState.OPEN,
+                result.showsPoints()
+                        ? CheckState.of(shown.state())
+                        : !done ? CheckState.OPEN : check.isAcceptance() ? CheckState.SUBMITTED : CheckState.DONE,
                 result.showsPoints(),
                 shown.points(),
                 check.points(),
@@ -193,7 +195,7 @@ record Row(
         return switch (state) {
             case FAILED, PARTLY -> told ? possible - counted().intValue() : 0;
             case OPEN -> told && submitted ? possible - counted().intValue() : 0;
-            case PASSED, DONE, WAITING, NOT_GRADABLE, NOT_MODELLED, LAPSED -> 0;
+            case PASSED, DONE, SUBMITTED, WAITING, NOT_GRADABLE, NOT_MODELLED, LAPSED -> 0;
         };
     }
 

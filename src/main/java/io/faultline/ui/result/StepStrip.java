@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.lab.Check;
 import io.faultline.lab.Step;
 import io.faultline.ui.verdict.CheckState;
 import java.util.Map;
@@ -46,15 +47,23 @@ final class StepStrip extends OrderedList {
         if (result.showsPoints()) {
             return score.text();
         }
-        return result.view().step(step.id()).done() ? "done" : "open";
+        return state(result, step) == CheckState.OPEN
+                ? "open"
+                : state(result, step).key();
     }
 
     static CheckState state(Result result, Step step) {
         if (!result.showsPoints()) {
-            return result.view().step(step.id()).done() ? CheckState.DONE : CheckState.OPEN;
+            return result.view().step(step.id()).done()
+                    ? isTested(result, step) ? CheckState.SUBMITTED : CheckState.DONE
+                    : CheckState.OPEN;
         }
         CheckState worst =
                 CheckState.combine(result.rows(step).stream().map(Row::state).toList());
         return worst == CheckState.FAILED && result.score(step).earned().signum() > 0 ? CheckState.PARTLY : worst;
+    }
+
+    private static boolean isTested(Result result, Step step) {
+        return result.lab().checksOf(step).stream().anyMatch(Check::isAcceptance);
     }
 }

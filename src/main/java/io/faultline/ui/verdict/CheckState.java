@@ -14,6 +14,8 @@ public enum CheckState {
     OPEN("Not completed", Mark.OPEN, "faint"),
     /// Its step is over, and what came of it is told later.
     DONE("Done", Mark.DONE, ""),
+    /// Its tests have run, and their result is told later.
+    SUBMITTED("Submitted", Mark.OPEN, ""),
     FAILED("Failed", Mark.DOWN, "down"),
     WAITING("Not graded automatically", Mark.UNMONITORED, "isolated"),
     NOT_GRADABLE("Internal error: no points lost", Mark.PAUSED, "paused"),

@@ -24,8 +24,9 @@ class FinalExamFlowTest extends InstructorFlow {
 
     @Test
     void fromTheCourseFormToTheReleasedResult() {
-        SimulatedBrowser instructor =
-                newInstructor().open(classPath() + "/assignments/new?course").press("Create 19 assignments");
+        SimulatedBrowser instructor = newInstructor().open(classPath() + "/assignments/new?course");
+        assertThat(instructor.text()).contains("Each assignment has 2% of all weights");
+        instructor.press("Create 19 assignments");
         Assignments assignments = beans.getBean(Assignments.class);
         List<Assignment> all = asInstructor(beans, () -> assignments.of(classId()));
         List<Assignment> parts =
@@ -50,6 +51,9 @@ class FinalExamFlowTest extends InstructorFlow {
         learner.await(() -> assertThat(learner.text()).contains("Meet the requirements of the"));
         String attempt = learner.path().replace("/bench/", "");
         learner.press("Submit").press("Submit exam");
+        learner.await(() -> assertThat(learner.text())
+                .contains("Submitted If a host fails")
+                .doesNotContain("Done", "steps complete", "Next lab"));
         learner.await(() -> assertThat(learner.open("/grades").text())
                 .contains("Submitted, not released")
                 .doesNotContain("Not tested"));

@@ -94,8 +94,7 @@ final class CourseForm extends Div {
                     BigDecimal own = scoring.weight(values)
                             .multiply(BigDecimal.valueOf(selection.selected().size()));
                     return context.totalWeight()
-                            .add(weightOf(finalExam.plans(
-                                    values, context.totalWeight().add(own))));
+                            .add(finalExam.weight(values, context.totalWeight().add(own)));
                 },
                 () -> selection.selected().size()));
         panel = new FormPanel(FormSpec.of(fields));

@@ -122,14 +122,21 @@ final class FinalExamFields extends Div {
                         .map(to -> Dates.of(times.instant(from), times.instant(to), times.instant(to))));
     }
 
-    /// Returns the parts, whose weights give the exam its share beside the other weights of the class.
-    List<AssignmentPlan> plans(FormValues values, BigDecimal otherWeights) {
-        if (!isIncluded(values) || dates().isEmpty() || values.find(share).isEmpty()) {
-            return List.of();
+    /// Returns the weight that gives the exam its share beside the other weights of the class; 0 without an exam.
+    BigDecimal weight(FormValues values, BigDecimal otherWeights) {
+        if (!isIncluded(values) || values.find(share).isEmpty()) {
+            return BigDecimal.ZERO;
         }
-        BigDecimal total = (otherWeights.signum() == 0 ? BigDecimal.ONE : otherWeights)
+        return (otherWeights.signum() == 0 ? BigDecimal.ONE : otherWeights)
                 .multiply(BigDecimal.valueOf(values.get(share)))
                 .divide(BigDecimal.valueOf(100L - values.get(share)), MathContext.DECIMAL64);
+    }
+
+    List<AssignmentPlan> plans(FormValues values, BigDecimal otherWeights) {
+        if (!isIncluded(values) || dates().isEmpty()) {
+            return List.of();
+        }
+        BigDecimal total = weight(values, otherWeights);
         int incidents = parts.size() - 1;
         BigDecimal ofIncident = total.subtract(total.multiply(BUILD_SHARE))
                 .divide(BigDecimal.valueOf(Math.max(1, incidents)), 3, RoundingMode.HALF_UP);

@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.NativeTableCell;
 import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
+import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.Dates;
 import io.faultline.ui.shell.LocalTimes;
@@ -48,7 +49,7 @@ final class ScheduleTable extends NativeTable {
     private NativeTableRow row(Dates dates, List<AssignmentPlan> plans) {
         var titles = new NativeTableCell();
         for (AssignmentPlan plan : plans) {
-            var mode = new Span(plan.mode().shown());
+            var mode = new Span(plan.mode().shown() + (plan.kind() == AssignmentKind.PRACTICE ? " practice" : ""));
             mode.addClassNames("dim", "xs");
             titles.add(new Div(new Span(plan.title() + " "), mode));
         }
