@@ -37,20 +37,20 @@ checks:
     points: 24
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: RECIPES and TILLS are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+      - title: RECIPES and TILLS are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 24
         perVm: &vms { of: "['RECIPES', 'TILLS']", count: 2 }
         forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
-        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+        script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -63,17 +63,18 @@ checks:
     points: 16
     why: "Two nodes need a witness that is available whenever one of them can fail."
     acceptance:
-      - title: The other hosts carry on when any one fails, also at night.
+      - title: The other hosts carry on if any one fails at night.
         forEach: *nodes
-        script:
-          - { expect: "cluster.up && ['RECIPES', 'TILLS'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - { if: "cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad)", run: Invoke-Fault -Witness }
+        script: &failure
+          - &members { expect: "cluster.up && ['RECIPES', 'TILLS'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - &outside { if: "cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad)", run: Invoke-Fault -Witness }
           - +10m
           - Invoke-Fault -PowerLoss {{item}}
-          - +5m
+          - +{{hostRtoMinutes}}m
+          - { expect: "cluster.up", fail: "{{item}} lost power at night; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
         condition: "cluster.up"
-        pass: Each host lost power in turn, and the cluster kept quorum.
-        fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}."
+        pass: Each host lost power in turn, at night, and the cluster kept quorum.
+        fail: The cluster stopped.
   - id: live-migration
     step: build
     points: 12
@@ -145,8 +146,10 @@ checks:
           - &failOver Start-VMFailover -VMName OVENS -ComputerName {{replications['OVENS'].to}}
           - &failedOver { expect: "replications['OVENS'].failedOver", fail: "Arras was lost, and OVENS had no complete copy to fail over to." }
         condition: "replications['OVENS'].lost <= rpoMinutes * 60"
-        pass: &lost "Arras was lost; OVENS lost {{int(replications['OVENS'].lost) / 60}} min {{int(replications['OVENS'].lost) % 60}} s of data, with an RPO of {{rpoMinutes}} min."
-        fail: *lost
+        pass: "Arras was lost; OVENS lost {{int(replications['OVENS'].lost) / 60}} min {{int(replications['OVENS'].lost) % 60}} s of data."
+        fail: >-
+          Arras was lost; OVENS lost {{int(replications['OVENS'].lost) / 60}} min {{int(replications['OVENS'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
+          {{replications['OVENS'].to == link.slow ? 'The line was too slow for its changes. ' : ''}}It was replicated every {{replications['OVENS'].interval}} seconds.
       - title: Users reach OVENS at another site within {{siteRtoMinutes}} minutes.
         points: 12
         script:
@@ -177,8 +180,6 @@ equallyValid:
   - { choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
 
 essential:
-  - { goal: "RECIPES and TILLS survive the failures that the bakery names.", checks: [failover-clustering, quorum, storage-spaces-direct] }
-  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, storage-migration] }
-  - { goal: "OVENS survives the loss of Arras, within the limits for data loss and downtime.", checks: [hyper-v-replica] }
+  - { goal: "Meet every requirement of the bakery.", checks: [failover-clustering, quorum, live-migration, storage-spaces-direct, storage-migration, hyper-v-replica] }
 
 scoring: { rules: 7, pass: 60 }

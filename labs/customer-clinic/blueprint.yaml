@@ -18,8 +18,8 @@ witnessShares: []
 hosts:
   - { name: HV01, site: Graz }
   - { name: HV02, site: Graz, cpu: Sapphire Rapids }
-  - { name: HV03, site: Graz, nics: [Office network] }
-  - { name: HV11, site: Leoben, nics: [Office network] }
+  - { name: HV03, site: Graz, nics: [Office network], iscsi: no }
+  - { name: HV11, site: Leoben, nics: [Office network], iscsi: no }
 
 storage:
   - name: SAN1

@@ -33,20 +33,20 @@ checks:
     points: 24
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: CHARTS and BOOKING are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+      - title: CHARTS and BOOKING are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 24
         perVm: &vms { of: "['CHARTS', 'BOOKING']", count: 2 }
         forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
-        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+        script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -59,17 +59,18 @@ checks:
     points: 16
     why: "Two nodes need a witness that is available whenever one of them can fail."
     acceptance:
-      - title: The other hosts carry on when any one fails, also while the Internet line is down.
+      - title: The other hosts carry on if any one fails while the Internet line is down.
         forEach: *nodes
-        script:
-          - { expect: "cluster.up && ['CHARTS', 'BOOKING'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - { if: "cluster.witness.kind == 'Cloud'", run: Invoke-Fault -Witness }
+        script: &failure
+          - &members { expect: "cluster.up && ['CHARTS', 'BOOKING'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - &outside { if: "cluster.witness.kind == 'Cloud'", run: Invoke-Fault -Witness }
           - +10m
           - Invoke-Fault -PowerLoss {{item}}
-          - +5m
+          - +{{hostRtoMinutes}}m
+          - { expect: "cluster.up", fail: "{{item}} lost power while the Internet line is down; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
         condition: "cluster.up"
-        pass: Each host lost power in turn, and the cluster kept quorum.
-        fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}."
+        pass: Each host lost power in turn, while the Internet line is down, and the cluster kept quorum.
+        fail: The cluster stopped.
   - id: live-migration
     step: build
     points: 12
@@ -78,7 +79,7 @@ checks:
       - title: CHARTS and BOOKING stay online when their host is emptied.
         points: 12
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        forEach: "[(cluster.members.filter(node, (node in vms['CHARTS'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -103,8 +104,8 @@ checks:
       - title: CHARTS and BOOKING can move between any of their hosts while they run.
         points: 12
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
-        script:
+        forEach: *nodes
+        script: # The first other node has the oldest processor.
           - *online
           - *clustered
           - *stop
@@ -114,11 +115,13 @@ checks:
           - *start
           - +3m
           - *placed
-          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
-        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
-        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+        pass: The VMs were started on each of their hosts in turn, and live migrated to another.
+        fail: >-
+          {{vm}} was started on {{item}}, and could not be live migrated to
+          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
   - id: storage-migration
     step: build
     points: 12
@@ -148,8 +151,10 @@ checks:
           - &failOver Start-VMFailover -VMName LAB -ComputerName {{replications['LAB'].to}}
           - &failedOver { expect: "replications['LAB'].failedOver", fail: "Leoben was lost, and LAB had no complete copy to fail over to." }
         condition: "replications['LAB'].lost <= rpoMinutes * 60"
-        pass: &lost "Leoben was lost; LAB lost {{int(replications['LAB'].lost) / 60}} min {{int(replications['LAB'].lost) % 60}} s of data, with an RPO of {{rpoMinutes}} min."
-        fail: *lost
+        pass: "Leoben was lost; LAB lost {{int(replications['LAB'].lost) / 60}} min {{int(replications['LAB'].lost) % 60}} s of data."
+        fail: >-
+          Leoben was lost; LAB lost {{int(replications['LAB'].lost) / 60}} min {{int(replications['LAB'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
+          It was replicated every {{replications['LAB'].interval}} seconds.
       - title: Users reach LAB at another site within {{siteRtoMinutes}} minutes.
         points: 12
         script:
@@ -182,8 +187,6 @@ healthExceptions:
   - { fact: vm-online, of: BOOKING, until: failover-clustering }
 
 essential:
-  - { goal: "CHARTS and BOOKING survive the failures that the clinic names.", checks: [failover-clustering, quorum] }
-  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
-  - { goal: "LAB survives the loss of Leoben, within the limits for data loss and downtime.", checks: [hyper-v-replica] }
+  - { goal: "Meet every requirement of the clinic.", checks: [failover-clustering, quorum, live-migration, processor-compatibility, storage-migration, hyper-v-replica] }
 
 scoring: { rules: 7, pass: 60 }

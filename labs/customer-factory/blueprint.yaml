@@ -21,9 +21,9 @@ hosts:
   - { name: HV01, site: Brno }
   - { name: HV02, site: Brno }
   - { name: HV03, site: Brno }
-  - { name: HV11, site: Zlin, nics: [Office network] }
-  - { name: HV21, site: Olomouc, nics: [Office network] }
-  - { name: HV31, site: Ostrava, nics: [Office network] }
+  - { name: HV11, site: Zlin, nics: [Office network], iscsi: no }
+  - { name: HV21, site: Olomouc, nics: [Office network], iscsi: no }
+  - { name: HV31, site: Ostrava, nics: [Office network], iscsi: no }
 
 storage:
   - name: SAN1

@@ -39,20 +39,20 @@ checks:
     points: 24
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
-        points: 24
+      - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes of a failure of any host.
+        points: 20
         perVm: &vms { of: "['PLANNING', 'QUALITY']", count: 2 }
         forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
-        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+        script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -60,15 +60,11 @@ checks:
         fail: >-
           {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
           : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
-  - id: quorum
-    step: build
-    points: 20
-    why: "After one of three nodes has failed, the other two need a witness to survive the next failure."
-    acceptance:
       - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes if a second host fails an hour after the first.
+        points: 4
         forEach: *nodes
-        script: # The item is the node that is left.
-          - { expect: "cluster.up && ['PLANNING', 'QUALITY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+        script: &failure # The item is the node that is left.
+          - &members { expect: "cluster.up && ['PLANNING', 'QUALITY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
           - { expect: "cluster.members.size() > 2", fail: "The cluster had only two nodes, so none was left after a second failure." }
           - "Invoke-Fault -PowerLoss {{at('test').cluster.members.filter(node, node != item)[0]}}"
           - +1h
@@ -79,6 +75,17 @@ checks:
         pass: Two hosts lost power one after the other, and all VMs were back in time.
         fail: >-
           {{at('test').cluster.members.filter(node, node != item)[0]}} and then {{at('test').cluster.members.filter(node, node != item)[1]}} lost power; the cluster kept quorum, but {{['PLANNING', 'QUALITY'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+  - id: quorum
+    step: build
+    points: 20
+    why: "After one of three nodes has failed, the other two need a witness to survive the next failure."
+    acceptance:
+      - title: The other hosts carry on if a second host fails an hour after the first.
+        forEach: *nodes
+        script: *failure
+        condition: "cluster.up"
+        pass: Two hosts lost power one after the other, and the cluster kept quorum.
+        fail: The cluster stopped.
   - id: live-migration
     step: build
     points: 14
@@ -133,8 +140,10 @@ checks:
           - &failOver Start-VMFailover -VMName ROBOTS -ComputerName {{replications['ROBOTS'].to}}
           - &failedOver { expect: "replications['ROBOTS'].failedOver", fail: "Zlin was lost, and ROBOTS had no complete copy to fail over to." }
         condition: "replications['ROBOTS'].lost <= rpoMinutes * 60"
-        pass: &lost "Zlin was lost; ROBOTS lost {{int(replications['ROBOTS'].lost) / 60}} min {{int(replications['ROBOTS'].lost) % 60}} s of data, with an RPO of {{rpoMinutes}} min."
-        fail: *lost
+        pass: "Zlin was lost; ROBOTS lost {{int(replications['ROBOTS'].lost) / 60}} min {{int(replications['ROBOTS'].lost) % 60}} s of data."
+        fail: >-
+          Zlin was lost; ROBOTS lost {{int(replications['ROBOTS'].lost) / 60}} min {{int(replications['ROBOTS'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
+          {{replications['ROBOTS'].to == link.slow ? 'The line was too slow for its changes. ' : ''}}It was replicated every {{replications['ROBOTS'].interval}} seconds.
       - title: Users reach ROBOTS at another site within {{siteRtoMinutes}} minutes.
         points: 14
         script:
@@ -164,8 +173,6 @@ equallyValid:
   - { choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
 
 essential:
-  - { goal: "PLANNING and QUALITY survive the failures that the factory names.", checks: [failover-clustering, quorum] }
-  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, storage-migration] }
-  - { goal: "ROBOTS survives the loss of Zlin, within the limits for data loss and downtime.", checks: [hyper-v-replica] }
+  - { goal: "Meet every requirement of the factory.", checks: [failover-clustering, quorum, live-migration, storage-migration, hyper-v-replica] }
 
 scoring: { rules: 7, pass: 60 }

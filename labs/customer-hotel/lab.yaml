@@ -28,20 +28,20 @@ checks:
     points: 24
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
-        points: 24
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes of a failure of any host.
+        points: 16
         perVm: &vms { of: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE']", count: 4 }
         forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
-        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+        script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -49,15 +49,11 @@ checks:
         fail: >-
           {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
           : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
-  - id: quorum
-    step: build
-    points: 20
-    why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
-    acceptance:
-      - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes if both hosts of either power circuit lose power at once.
+      - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes if either power circuit loses power.
+        points: 8
         forEach: "['HV01', 'HV03']"
-        script:
-          - { expect: "cluster.up && ['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+        script: &failure
+          - &members { expect: "cluster.up && ['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
           - "Invoke-Fault -PowerLoss {{item}}, {{item == 'HV01' ? 'HV02' : 'HV04'}}"
           - +{{hostRtoMinutes}}m
           - { expect: "cluster.up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
@@ -65,6 +61,17 @@ checks:
         pass: Each power circuit lost power in turn, and all VMs were back in time.
         fail: >-
           {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster kept quorum, but {{['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+  - id: quorum
+    step: build
+    points: 20
+    why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
+    acceptance:
+      - title: The other hosts carry on if either power circuit loses power.
+        forEach: "['HV01', 'HV03']"
+        script: *failure
+        condition: "cluster.up"
+        pass: Each power circuit lost power in turn, and the cluster kept quorum.
+        fail: The cluster stopped.
   - id: live-migration
     step: build
     points: 14
@@ -73,7 +80,7 @@ checks:
       - title: ROOMS, KEYS, KITCHEN and WEBSITE stay online when their host is emptied.
         points: 14
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        forEach: "[(cluster.members.filter(node, (node in vms['ROOMS'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -98,8 +105,8 @@ checks:
       - title: ROOMS, KEYS, KITCHEN and WEBSITE can move between any of their hosts while they run.
         points: 14
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
-        script:
+        forEach: *nodes
+        script: # The first other node has the oldest processor.
           - *online
           - *clustered
           - *stop
@@ -109,18 +116,20 @@ checks:
           - *start
           - +3m
           - *placed
-          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
-        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
-        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+        pass: The VMs were started on each of their hosts in turn, and live migrated to another.
+        fail: >-
+          {{vm}} was started on {{item}}, and could not be live migrated to
+          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
   - id: storage-spaces-direct
     step: build
     points: 14
     why: "A mirrored volume keeps copies of all data on different hosts."
     acceptance:
       - title: ROOMS, KEYS, KITCHEN and WEBSITE stay online when a data drive fails.
-        points: 14
+        points: 8
         perVm: *vms
         forEach: "['HV01-1', 'HV02-4']"
         script:
@@ -131,6 +140,13 @@ checks:
         condition: "vms[vm].online && !happened('GuestInterrupted', vm)"
         pass: A data drive failed, and the VMs stayed online.
         fail: "{{vm}} went offline when the drive {{item}} failed."
+      - title: The data of these VMs stays available if either power circuit loses power.
+        points: 6
+        forEach: "['HV01', 'HV03']"
+        script: *failure
+        condition: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].config.diskVolumes.all(volume, volume in virtualDisks && virtualDisks[volume].online))"
+        pass: Each power circuit lost power in turn, and the volumes stayed online.
+        fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; some data of the VMs had no copy on the other hosts."
   - id: storage-migration
     step: build
     points: 14
@@ -159,7 +175,6 @@ healthExceptions:
   - { fact: vm-online, of: WEBSITE, until: failover-clustering }
 
 essential:
-  - { goal: "ROOMS, KEYS, KITCHEN and WEBSITE survive the failures that the hotel names.", checks: [failover-clustering, quorum, storage-spaces-direct] }
-  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
+  - { goal: "Meet every requirement of the hotel.", checks: [failover-clustering, quorum, live-migration, processor-compatibility, storage-spaces-direct, storage-migration] }
 
 scoring: { rules: 7, pass: 60 }

@@ -30,20 +30,20 @@ checks:
     points: 16
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: CASES, BILLING and ARCHIVE are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
+      - title: CASES, BILLING and ARCHIVE are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 16
         perVm: &vms { of: "['CASES', 'BILLING', 'ARCHIVE']", count: 3 }
         forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
-        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+        script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -56,15 +56,16 @@ checks:
     points: 14
     why: "Three nodes keep a majority of the votes when one fails. Two nodes need a witness."
     acceptance:
-      - title: The other hosts carry on when any one fails.
+      - title: The other hosts carry on if any one fails.
         forEach: *nodes
-        script:
-          - { expect: "cluster.up && ['CASES', 'BILLING', 'ARCHIVE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+        script: &failure
+          - &members { expect: "cluster.up && ['CASES', 'BILLING', 'ARCHIVE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
           - Invoke-Fault -PowerLoss {{item}}
-          - +5m
+          - +{{hostRtoMinutes}}m
+          - { expect: "cluster.up", fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
         condition: "cluster.up"
         pass: Each host lost power in turn, and the cluster kept quorum.
-        fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}."
+        fail: The cluster stopped.
   - id: live-migration
     step: build
     points: 12
@@ -73,7 +74,7 @@ checks:
       - title: CASES, BILLING and ARCHIVE stay online when their host is emptied.
         points: 12
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        forEach: "[(cluster.members.filter(node, (node in vms['CASES'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -98,8 +99,8 @@ checks:
       - title: CASES, BILLING and ARCHIVE can move between any of their hosts while they run.
         points: 12
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
-        script:
+        forEach: *nodes
+        script: # The first other node has the oldest processor.
           - *online
           - *clustered
           - *stop
@@ -109,11 +110,13 @@ checks:
           - *start
           - +3m
           - *placed
-          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
-        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
-        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+        pass: The VMs were started on each of their hosts in turn, and live migrated to another.
+        fail: >-
+          {{vm}} was started on {{item}}, and could not be live migrated to
+          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{item == 'HV04' ? ', because their processors have different manufacturers' : ''}}.
   - id: storage-spaces-direct
     step: build
     points: 12
@@ -160,8 +163,10 @@ checks:
           - &failOver Start-VMFailover -VMName NOTARY -ComputerName {{replications['NOTARY'].to}}
           - &failedOver { expect: "replications['NOTARY'].failedOver", fail: "Thun was lost, and NOTARY had no complete copy to fail over to." }
         condition: "replications['NOTARY'].lost <= rpoMinutes * 60"
-        pass: &lost "Thun was lost; NOTARY lost {{int(replications['NOTARY'].lost) / 60}} min {{int(replications['NOTARY'].lost) % 60}} s of data, with an RPO of {{rpoMinutes}} min."
-        fail: *lost
+        pass: "Thun was lost; NOTARY lost {{int(replications['NOTARY'].lost) / 60}} min {{int(replications['NOTARY'].lost) % 60}} s of data."
+        fail: >-
+          Thun was lost; NOTARY lost {{int(replications['NOTARY'].lost) / 60}} min {{int(replications['NOTARY'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
+          It was replicated every {{replications['NOTARY'].interval}} seconds.
       - title: Users reach NOTARY at another site within {{siteRtoMinutes}} minutes.
         points: 11
         script:
@@ -192,8 +197,6 @@ equallyValid:
   - { choice: New-VMReplicationAuthorizationEntry -TrustGroup, why: "The trust group can have any name." }
 
 essential:
-  - { goal: "CASES, BILLING and ARCHIVE survive the failures that the law firm names.", checks: [failover-clustering, quorum, storage-spaces-direct] }
-  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
-  - { goal: "NOTARY survives the loss of Thun, within the limits for data loss and downtime.", checks: [hyper-v-replica] }
+  - { goal: "Meet every requirement of the law firm.", checks: [failover-clustering, quorum, live-migration, processor-compatibility, storage-spaces-direct, storage-migration, hyper-v-replica] }
 
 scoring: { rules: 7, pass: 60 }

@@ -29,20 +29,20 @@ checks:
     points: 30
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes of a failure of any of their hosts.
-        points: 30
+      - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes of a failure of any host.
+        points: 22
         perVm: &vms { of: "['GRADES', 'MAIL', 'FILES', 'LIBRARY']", count: 4 }
         forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
-        script: # Each VM is restarted on the host under test, so the result does not depend on where the learner left it.
+        script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && vms[vm].owner == item", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -50,16 +50,12 @@ checks:
         fail: >-
           {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
           : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
-  - id: quorum
-    step: build
-    points: 22
-    why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
-    acceptance:
-      - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes if both hosts of either server room lose power at once.
+      - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes if either server room loses power.
+        points: 8
         forEach: "['HV01', 'HV03']"
-        script:
-          - { expect: "cluster.up && ['GRADES', 'MAIL', 'FILES', 'LIBRARY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - { if: "item == 'HV01' && (cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad))", run: Invoke-Fault -Witness }
+        script: &failure
+          - &members { expect: "cluster.up && ['GRADES', 'MAIL', 'FILES', 'LIBRARY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - &outside { if: "item == 'HV01' && (cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad))", run: Invoke-Fault -Witness }
           - "Invoke-Fault -PowerLoss {{item}}, {{item == 'HV01' ? 'HV02' : 'HV04'}}"
           - +{{hostRtoMinutes}}m
           - { expect: "cluster.up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
@@ -67,6 +63,17 @@ checks:
         pass: Each server room lost power in turn, and all VMs were back in time.
         fail: >-
           {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster kept quorum, but {{['GRADES', 'MAIL', 'FILES', 'LIBRARY'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+  - id: quorum
+    step: build
+    points: 22
+    why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
+    acceptance:
+      - title: The other hosts carry on if either server room loses power.
+        forEach: "['HV01', 'HV03']"
+        script: *failure
+        condition: "cluster.up"
+        pass: Each server room lost power in turn, and the cluster kept quorum.
+        fail: The cluster stopped.
   - id: live-migration
     step: build
     points: 16
@@ -75,7 +82,7 @@ checks:
       - title: GRADES, MAIL, FILES and LIBRARY stay online when their host is emptied.
         points: 16
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[0]] : ['HV01']" # The next check tests the other processors.
+        forEach: "[(cluster.members.filter(node, (node in vms['GRADES'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -100,8 +107,8 @@ checks:
       - title: GRADES, MAIL, FILES and LIBRARY can move between any of their hosts while they run.
         points: 16
         perVm: *vms
-        forEach: "cluster.members.size() > 0 ? [cluster.members[cluster.members.size() - 1]] : ['HV01']" # The hosts with the other processor are last.
-        script:
+        forEach: *nodes
+        script: # The first other node has the oldest processor.
           - *online
           - *clustered
           - *stop
@@ -111,11 +118,13 @@ checks:
           - *start
           - +3m
           - *placed
-          - Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members[0]}} -MigrationType Live
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
-        pass: "The VMs were started on {{cluster.members[cluster.members.size() - 1]}}, and live migrated to {{cluster.members[0]}}."
-        fail: "{{vm}} was started on {{item}}, and could not be live migrated to {{cluster.members[0]}}."
+        pass: The VMs were started on each of their hosts in turn, and live migrated to another.
+        fail: >-
+          {{vm}} was started on {{item}}, and could not be live migrated to
+          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
   - id: storage-migration
     step: build
     points: 16
@@ -141,7 +150,6 @@ healthExceptions:
   - { fact: vm-online, of: LIBRARY, until: failover-clustering }
 
 essential:
-  - { goal: "GRADES, MAIL, FILES and LIBRARY survive the failures that the school names.", checks: [failover-clustering, quorum] }
-  - { goal: "Their hosts can be updated without downtime, and the worn drives can be removed.", checks: [live-migration, processor-compatibility, storage-migration] }
+  - { goal: "Meet every requirement of the school.", checks: [failover-clustering, quorum, live-migration, processor-compatibility, storage-migration] }
 
 scoring: { rules: 7, pass: 60 }

@@ -1,5 +1,5 @@
 # Relies on dynamic quorum alone.
-mustFail: [quorum]
+mustFail: [failover-clustering, quorum]
 script:
   - New-Cluster -Name CLU1 -Node HV01, HV02, HV03 -StaticAddress 10.0.0.50 -NoStorage
   - Get-ClusterAvailableDisk -Cluster CLU1 | Add-ClusterDisk

@@ -1,5 +1,5 @@
 # Two copies do not survive the loss of two hosts.
-mustFail: [quorum]
+mustFail: [failover-clustering, storage-spaces-direct]
 script:
   - New-Cluster -Name CLU1 -Node HV01, HV02, HV03, HV04 -StaticAddress 10.0.0.50 -NoStorage
   - Set-ClusterQuorum -Cluster CLU1 -FileShareWitness '\\FS1\Spare'

@@ -1,5 +1,5 @@
 # The witness fails together with two of the nodes.
-mustFail: [quorum]
+mustFail: [failover-clustering, quorum]
 script:
   - New-Cluster -Name CLU1 -Node HV01, HV02, HV03, HV04 -StaticAddress 10.0.0.50 -NoStorage
   - Get-ClusterAvailableDisk -Cluster CLU1 | Add-ClusterDisk

@@ -1,0 +1,34 @@
+# Moves all VMs to two hosts, and clusters only those.
+- Stop-VM -ComputerName HV04 -Name WEBSITE
+- settle
+- Set-VMProcessor -ComputerName HV04 -VMName WEBSITE -CompatibilityForMigrationEnabled $true
+- Start-VM -ComputerName HV04 -Name WEBSITE
+- settle
+- New-Cluster -Name C1 -Node HV01,HV03 -StaticAddress 10.0.0.50 -NoStorage
+- settle
+- Set-ClusterQuorum -Cluster C1 -FileShareWitness \\FS1\Spare
+- Enable-ClusterStorageSpacesDirect -CimSession C1 -Confirm:$false
+- settle
+- New-Volume -CimSession C1 -StoragePoolFriendlyName 'S2D*' -FriendlyName Volume1 -FileSystem CSVFS_ReFS -Size 1TB
+- settle
+- Move-VMStorage -ComputerName HV01 -VMName ROOMS -DestinationStoragePath C:\ClusterStorage\Volume1\ROOMS
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName ROOMS
+- Move-VMStorage -ComputerName HV03 -VMName KITCHEN -DestinationStoragePath C:\ClusterStorage\Volume1\KITCHEN
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName KITCHEN
+- Set-VMHost -ComputerName HV02,HV03 -VirtualMachineMigrationAuthenticationType Kerberos
+- Get-ADComputer HV02 | Set-ADObject -Add @{'msDS-AllowedToDelegateTo'='Microsoft Virtual System Migration Service/HV03.contoso.com','cifs/HV03.contoso.com','Microsoft Virtual System Migration Service/HV03','cifs/HV03'}
+- Set-ADAccountControl HV02$ -TrustedToAuthForDelegation $true
+- +15m
+- Move-VM -ComputerName HV02 -Name KEYS -DestinationHost HV03 -IncludeStorage -DestinationStoragePath C:\ClusterStorage\Volume1\KEYS
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName KEYS
+- Set-VMHost -ComputerName HV04,HV01 -VirtualMachineMigrationAuthenticationType Kerberos
+- Get-ADComputer HV04 | Set-ADObject -Add @{'msDS-AllowedToDelegateTo'='Microsoft Virtual System Migration Service/HV01.contoso.com','cifs/HV01.contoso.com','Microsoft Virtual System Migration Service/HV01','cifs/HV01'}
+- Set-ADAccountControl HV04$ -TrustedToAuthForDelegation $true
+- +15m
+- Move-VM -ComputerName HV04 -Name WEBSITE -DestinationHost HV01 -IncludeStorage -DestinationStoragePath C:\ClusterStorage\Volume1\WEBSITE
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName WEBSITE
+- +10m

@@ -1,0 +1,34 @@
+# Makes the AMD host a node that owns no VM, and replicates through a broker.
+- New-Cluster -Name C1 -Node HV01,HV02,HV03,HV04 -StaticAddress 10.0.0.50 -NoStorage
+- settle
+- Enable-ClusterStorageSpacesDirect -CimSession C1 -Confirm:$false
+- settle
+- New-Volume -CimSession C1 -StoragePoolFriendlyName 'S2D*' -FriendlyName Volume1 -FileSystem CSVFS_ReFS -Size 1TB
+- settle
+- Move-VMStorage -ComputerName HV01 -VMName CASES -DestinationStoragePath C:\ClusterStorage\Volume1\CASES
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName CASES
+- Move-VMStorage -ComputerName HV02 -VMName BILLING -DestinationStoragePath C:\ClusterStorage\Volume1\BILLING
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName BILLING
+- Move-VMStorage -ComputerName HV03 -VMName ARCHIVE -DestinationStoragePath C:\ClusterStorage\Volume1\ARCHIVE
+- settle
+- Add-ClusterVirtualMachineRole -Cluster C1 -VMName ARCHIVE
+- Set-ClusterOwnerNode -Cluster C1 -Resource 'Virtual Machine CASES' -Owners HV01,HV02,HV03
+- Set-ClusterOwnerNode -Cluster C1 -Resource 'Virtual Machine BILLING' -Owners HV01,HV02,HV03
+- Set-ClusterOwnerNode -Cluster C1 -Resource 'Virtual Machine ARCHIVE' -Owners HV01,HV02,HV03
+- Add-ClusterServerRole -Cluster C1 -Name BROKER
+- Add-ClusterResource -Cluster C1 -Name 'Replica Broker' -ResourceType 'Virtual Machine Replication Broker' -Group BROKER
+- Add-ClusterResourceDependency -Cluster C1 -Resource 'Replica Broker' -Provider BROKER
+- Start-ClusterGroup -Cluster C1 -Name BROKER
+- settle
+- Set-VMReplicationServer -ComputerName HV04 -ReplicationEnabled $true -AllowedAuthenticationType Kerberos -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation C:\ClusterStorage\Volume1\Replica
+- Enable-NetFirewallRule -CimSession HV04 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'
+- Enable-NetFirewallRule -CimSession HV01 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'
+- Enable-NetFirewallRule -CimSession HV02 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'
+- Enable-NetFirewallRule -CimSession HV03 -DisplayName 'Hyper-V Replica HTTP Listener (TCP-In)'
+- Enable-VMReplication -ComputerName HV11 -VMName NOTARY -ReplicaServerName BROKER -ReplicaServerPort 80 -AuthenticationType Kerberos -ReplicationFrequencySec 300
+- Start-VMInitialReplication -ComputerName HV11 -VMName NOTARY
+- settle
+- Get-VM -ComputerName HV01,HV02,HV03,HV04 -Name NOTARY -ErrorAction SilentlyContinue | Get-VMNetworkAdapter | Connect-VMNetworkAdapter -SwitchName LAN
+- +10m
