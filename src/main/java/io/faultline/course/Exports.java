@@ -14,8 +14,10 @@ import io.faultline.course.classes.ClassId;
 import io.faultline.course.export.ExportShape;
 import io.faultline.course.export.GradeExport;
 import io.faultline.course.export.GradeFiles;
+import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeMatrix;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.springframework.stereotype.Service;
@@ -26,12 +28,14 @@ public class Exports {
 
     private final Teaching teaching;
     private final GradeMatrices matrices;
+    private final FinalExamResults finalExams;
     private final Audit audit;
     private final InstantSource clock;
 
-    Exports(Teaching teaching, GradeMatrices matrices, Audit audit, InstantSource clock) {
+    Exports(Teaching teaching, GradeMatrices matrices, FinalExamResults finalExams, Audit audit, InstantSource clock) {
         this.teaching = teaching;
         this.matrices = matrices;
+        this.finalExams = finalExams;
         this.audit = audit;
         this.clock = clock;
     }
@@ -63,7 +67,9 @@ public class Exports {
                 .filter(row -> row.learner().isIn())
                 .map(row -> missingAsZero && shape != ExportShape.WORKBOOK ? row.withMissingAsZero() : row)
                 .toList();
-        var export = GradeFiles.write(own.name(), new GradeMatrix(columns, enrolled), shape, country, clock.instant());
+        List<FinalExamResult> finalExam = shape == ExportShape.WORKBOOK ? finalExamIn(id, selected) : List.of();
+        var export = GradeFiles.write(
+                own.name(), new GradeMatrix(columns, enrolled), finalExam, shape, country, clock.instant());
         return audit.change(own.course(), () -> {
             audit.append(
                     own.course(),
@@ -72,6 +78,14 @@ public class Exports {
                             .toList());
             return export;
         });
+    }
+
+    /// Returns the results of the final exam, if all its parts are selected.
+    private List<FinalExamResult> finalExamIn(ClassId id, Set<AssignmentId> selected) {
+        return finalExams.of(id).stream()
+                .filter(result -> result.parts().stream()
+                        .allMatch(part -> selected.contains(part.assignment().id())))
+                .toList();
     }
 
     private static Note note(Assignment assignment, ExportShape shape) {

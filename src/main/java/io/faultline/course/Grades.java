@@ -114,7 +114,9 @@ final class Grades {
         }
         var automatic = results.of(stands.values());
         if (!all.isEmpty()) {
-            regrades.findLasting(assignment.id()).ifPresent(regrade -> automatic.replaceAll(regrade::appliedIfLater));
+            regrades.lastingPolicies(assignment.id())
+                    .forEach((attempt, policy) ->
+                            automatic.computeIfPresent(attempt, (_, result) -> policy.applied(result)));
         }
         Optional<PassMark> completion = assignment.isPractice() ? Optional.of(passMark(assignment)) : Optional.empty();
         var allowances = assignments.allowances(assignment.id()).stream()

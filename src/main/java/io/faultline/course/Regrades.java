@@ -146,9 +146,7 @@ public class Regrades {
     public long countLaterSubmissions(RegradeId id) {
         var job = own(id);
         var assignment = teaching.own(job.assignment(), MANAGE).assignment();
-        return tables.findLasting(assignment.id())
-                        .filter(lasting -> lasting.id().equals(id))
-                        .isPresent()
+        return tables.isLasting(id)
                 ? 0
                 : new RegradeRows(job.policy(), tables.replayed(id)).countMissing(grades.of(assignment));
     }

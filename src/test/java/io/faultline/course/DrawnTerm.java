@@ -121,7 +121,7 @@ final class DrawnTerm {
         work.id = id.value();
         work.learner = learner;
         work.number = expected.of(learner).size() + 1;
-        work.revision = expected.pinned;
+        work.revision = expected.current;
         long minutesLate = Duration.between(assignment.dates().dueAt().orElseThrow(), now())
                 .toMinutes();
         work.daysLate = Math.max(0, Math.ceilDiv(minutesLate, 24 * 60));

@@ -70,6 +70,9 @@ final class ExpectedGrades {
     final List<Work> attempts = new ArrayList<>();
     final Map<Integer, BigDecimal> finalGrades = new HashMap<>();
     Revision pinned = Revision.FIRST;
+    /// The revision for later submissions, which keep what the last regrade excluded.
+    Revision current = Revision.FIRST;
+
     boolean released;
 
     List<Work> of(int learner) {
@@ -78,6 +81,7 @@ final class ExpectedGrades {
 
     void regrade(Revision next, boolean raiseOnly) {
         pinned = Revision.SECOND;
+        current = next;
         for (Work work : attempts) {
             if (!raiseOnly || work.share(next, 0).compareTo(work.share(work.revision, 0)) >= 0) {
                 work.revision = next;

@@ -9,6 +9,7 @@ import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.export.ExportShape;
 import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.FinalExamResult.Outcome;
 import io.faultline.course.grades.FinalExamResult.Subject;
@@ -19,10 +20,15 @@ import io.faultline.lab.Mode;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,6 +185,34 @@ class FinalExamTest {
             assertThat(evidence.met()).isFalse();
             assertThat(evidence.text()).contains("because it was not a clustered role");
         });
+    }
+
+    @Test
+    void theWorkbookHasTheOutcomeIfAllPartsAreExported() throws IOException {
+        school.pass(60);
+        take(build, _ -> true);
+        school.pass(181);
+
+        assertThat(finalExamRows(exam.parts))
+                .contains(List.of(school.zoe.person().name(), "Not passed: the total is below the pass mark", "Met"));
+        assertThat(finalExamRows(List.of(build))).isEmpty();
+    }
+
+    /// Returns the name, the result and the first subject of each row.
+    private List<List<String>> finalExamRows(List<Assignment> parts) throws IOException {
+        room.atTheDesk();
+        var ids = parts.stream().map(Assignment::id).collect(Collectors.toSet());
+        byte[] file = room.exports
+                .grades(room.theClass().id(), ids, ExportShape.WORKBOOK, Locale.US)
+                .content();
+        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(file))) {
+            var sheet = workbook.findSheet("Final exam");
+            return sheet.isEmpty()
+                    ? List.of()
+                    : sheet.get().read().stream()
+                            .map(row -> List.of(row.getCellText(0), row.getCellText(6), row.getCellText(7)))
+                            .toList();
+        }
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.OpenExam;
 import io.faultline.workbench.model.Restrictions;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,42 +20,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Finds out what exams keep from learners and guests.
 final class RestrictionQuery {
-
-    private static final String SOURCES = """
-            select a.id, a.class_id, a.lab_id, a.title, s.close_advisor, s.close_sandbox,
-                (a.assignment_kind = 'FINAL_EXAM' and a.released_at is null and a.opens_at <= :now) as final_running,
-                (a.removed_at is null and coalesce(s.close_other_attempts, true)) as close_others,
-                (a.released_at is null and coalesce(s.withhold_lab, true)
-                    and (a.assignment_kind <> 'FINAL_EXAM' or a.opens_at <= :now)
-                    and (not c.copied or exists (select 1 from assignment b
-                        where b.class_id = c.id and b.taken_back_at is null and b.opens_at <= :now))) as withholds,
-                (coalesce(s.withhold_lab, true) and exists (
-                    select 1 from assigned_attempt t where t.assignment_id = a.id and t.make_up_closes_at > :now
-                        and (select p.handed_in_at from attempt p where p.id = t.attempt_id) is null
-                )) as make_up_running
-            from assignment a join course_class c on c.id = a.class_id
-                left join exam_settings s on s.assignment_id = a.id
-            where a.taken_back_at is null and c.archived_at is null and c.deleted_at is null
-                and (a.mode = 'EXAM' or (s.withhold_lab and a.released_at is null))
-            order by a.id""";
-
-    /// An assignment that can restrict something.
-    private record Source(
-            long id,
-            long classId,
-            String lab,
-            String title,
-            boolean withholds,
-            boolean makeUpRunning,
-            boolean finalRunning,
-            boolean others,
-            boolean advisor,
-            boolean sandbox) {
-
-        OpenExam toExam(AttemptId attempt, boolean betweenParts) {
-            return new OpenExam(attempt, lab, title, others, betweenParts);
-        }
-    }
 
     /// An attempt with its assignment, which is 0 for practice.
     private record OwnedAttempt(long owner, AttemptId id, String lab, long assignment) {
@@ -77,11 +40,11 @@ final class RestrictionQuery {
 
     /// Needs a single query while there is no exam and no withheld lab.
     Map<PersonId, Restrictions> of(Collection<PersonId> people) {
-        List<Source> sources = people.isEmpty() ? List.of() : sources();
+        List<RestrictionSource> sources = people.isEmpty() ? List.of() : sources();
         Map<PersonId, Restrictions> restrictions = new HashMap<>();
         if (!sources.isEmpty()) {
             List<String> withheld = sources.stream()
-                    .filter(Source::withholds)
+                    .filter(RestrictionSource::withholds)
                     .map(source -> Restrictions.groupOf(source.lab()))
                     .distinct()
                     .toList();
@@ -93,7 +56,7 @@ final class RestrictionQuery {
                 Map<Long, List<OwnedAttempt>> finished =
                         withheld.isEmpty() ? Map.of() : attempts(finishedAt(withheld), ids, withheld);
                 Map<Long, List<UnfinishedFinalExams.Part>> parts =
-                        sources.stream().anyMatch(Source::finalRunning) ? finals.find(ids) : Map.of();
+                        sources.stream().anyMatch(RestrictionSource::finalRunning) ? finals.find(ids) : Map.of();
                 ids.forEach(id -> restrictions.put(
                         new PersonId(id),
                         of(
@@ -118,7 +81,7 @@ final class RestrictionQuery {
     }
 
     private static Restrictions of(
-            List<Source> sources,
+            List<RestrictionSource> sources,
             boolean guest,
             Set<Long> classes,
             List<OwnedAttempt> open,
@@ -129,7 +92,7 @@ final class RestrictionQuery {
         List<OpenExam> exams = new ArrayList<>();
         Optional<String> advisor = Optional.empty();
         Optional<String> sandbox = Optional.empty();
-        for (Source source : sources) {
+        for (RestrictionSource source : sources) {
             String group = Restrictions.groupOf(source.lab());
             String subject = group.equals(Restrictions.INCIDENTS) ? "The incident catalog" : "This lab";
             if (source.withholds() && (guest || classes.contains(source.classId()))) {
@@ -168,21 +131,8 @@ final class RestrictionQuery {
         return new Restrictions(withheld, reviewable, exams, advisor, sandbox);
     }
 
-    private List<Source> sources() {
-        return sql.sql(SOURCES)
-                .param("now", clock.instant().atOffset(ZoneOffset.UTC))
-                .query((row, _) -> new Source(
-                        row.getLong("id"),
-                        row.getLong("class_id"),
-                        row.getString("lab_id"),
-                        row.getString("title"),
-                        row.getBoolean("withholds"),
-                        row.getBoolean("make_up_running"),
-                        row.getBoolean("final_running"),
-                        row.getBoolean("close_others"),
-                        row.getBoolean("close_advisor"),
-                        row.getBoolean("close_sandbox")))
-                .list();
+    private List<RestrictionSource> sources() {
+        return RestrictionSource.findAll(sql, clock.instant());
     }
 
     /// Returns attempts by owner. A join in place of the subquery would read all past attempts.

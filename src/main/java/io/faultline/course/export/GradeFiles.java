@@ -1,6 +1,7 @@
 package io.faultline.course.export;
 
 import io.faultline.course.classes.Member;
+import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeMatrix;
 import java.text.Normalizer;
 import java.time.Instant;
@@ -12,12 +13,23 @@ public final class GradeFiles {
 
     private GradeFiles() {}
 
-    /// Returns the file for a matrix.
+    /// Returns the file for a matrix without a final exam.
+    public static GradeExport write(
+            String className, GradeMatrix matrix, ExportShape shape, Locale country, Instant now) {
+        return write(className, matrix, List.of(), shape, country, now);
+    }
+
+    /// Returns the file for a matrix. A workbook also gets the results of the final exam.
     ///
     /// @param className its ASCII letters and digits become part of the file name
     /// @param country of whoever opens it, for a spreadsheet
     public static GradeExport write(
-            String className, GradeMatrix matrix, ExportShape shape, Locale country, Instant now) {
+            String className,
+            GradeMatrix matrix,
+            List<FinalExamResult> finalExam,
+            ExportShape shape,
+            Locale country,
+            Instant now) {
         var plain = Normalizer.normalize(className, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .toLowerCase(Locale.ROOT)
@@ -29,7 +41,7 @@ public final class GradeFiles {
                 new GradeExport(
                         stem + ".xlsx",
                         GradeWorkbook.CONTENT_TYPE,
-                        GradeWorkbook.write(className, matrix, now),
+                        GradeWorkbook.write(className, matrix, finalExam, now),
                         matrix,
                         List.of());
             case SPREADSHEET -> csv(stem, SpreadsheetCsv.write(matrix, country), matrix, List.of());

@@ -1,5 +1,7 @@
 package io.faultline.course.export;
 
+import io.faultline.course.classes.Member;
+import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.LearnerOrder;
@@ -21,8 +23,7 @@ final class GradeWorkbook {
 
     static final String CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-    private static final List<String> LEARNER_HEADINGS =
-            List.of("Name", "ID number", "Username", "Email address", "Section");
+    static final List<String> LEARNER_HEADINGS = List.of("Name", "ID number", "Username", "Email address", "Section");
     private static final List<String> TOTAL_HEADINGS =
             List.of("Total (%)", "Total is provisional", "Assignments counted", "Waiting for grading");
     private static final int FIRST_GRADE = LEARNER_HEADINGS.size();
@@ -54,7 +55,7 @@ final class GradeWorkbook {
         totalColumn = FIRST_GRADE + matrix.columns().size();
     }
 
-    static byte[] write(String className, GradeMatrix matrix, Instant now) {
+    static byte[] write(String className, GradeMatrix matrix, List<FinalExamResult> finalExam, Instant now) {
         var bytes = new ByteArrayOutputStream();
         try (var workbook = new Workbook(bytes, "Faultline", "1.0")) {
             var grades = new GradeWorkbook(workbook.newWorksheet("Grades"), matrix);
@@ -62,6 +63,9 @@ final class GradeWorkbook {
             int row = HEADING_ROW;
             for (var learner : LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::sortName)) {
                 grades.writeLearner(++row, learner);
+            }
+            if (!finalExam.isEmpty()) {
+                FinalExamSheet.write(workbook.newWorksheet("Final exam"), finalExam);
             }
             writeAbout(workbook.newWorksheet("About"), className, matrix, now);
         } catch (IOException failure) {
@@ -97,13 +101,17 @@ final class GradeWorkbook {
         sheet.setAutoFilter(HEADING_ROW, 0, HEADING_ROW + matrix.rows().size(), headings.size() - 1);
     }
 
-    private void writeLearner(int row, GradeMatrix.Row learner) {
-        var identity = learner.learner().identity();
-        var texts =
-                List.of(learner.name(), identity.studentId(), identity.login(), identity.email(), identity.section());
+    static void writeIdentity(Worksheet sheet, int row, Member learner) {
+        var identity = learner.identity();
+        var texts = List.of(
+                learner.person().name(), identity.studentId(), identity.login(), identity.email(), identity.section());
         for (int column = 0; column < texts.size(); column++) {
             text(sheet, row, column, texts.get(column));
         }
+    }
+
+    private void writeLearner(int row, GradeMatrix.Row learner) {
+        writeIdentity(sheet, row, learner.learner());
         var waiting = new ArrayList<String>();
         for (int i = 0; i < learner.cells().size(); i++) {
             var cell = learner.cells().get(i);
@@ -158,7 +166,7 @@ final class GradeWorkbook {
     }
 
     /// The Text format keeps `007` and `=1+1` as text even after somebody edits the cell.
-    private static void text(Worksheet sheet, int row, int column, String value) {
+    static void text(Worksheet sheet, int row, int column, String value) {
         if (value.isEmpty()) {
             return;
         }

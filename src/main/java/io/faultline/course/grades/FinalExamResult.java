@@ -33,9 +33,13 @@ public record FinalExamResult(
         }
     }
 
+    /// The grade of one part.
+    ///
     /// @param attempt the one that the grade comes from
     public record Part(Assignment assignment, GradeCell cell, Optional<AttemptId> attempt) {}
 
+    /// One subject of the course.
+    ///
     /// @param evidence empty if no part tested the subject
     public record Subject(String name, List<Evidence> evidence) {
 

@@ -89,13 +89,7 @@ public record GradeSheet(
         if (inputs.voided()) {
             lines.to(GradeLine.Kind.VOID, "Attempt voided by a constraint violation", BigDecimal.ZERO);
         }
-        inputs.isDone()
-                .ifPresent(done -> lines.to(
-                        GradeLine.Kind.LIMIT,
-                        done
-                                ? "Done: practice that passes earns all points"
-                                : "Not done: practice counts only if it passes",
-                        done ? possible : BigDecimal.ZERO));
+        inputs.isDone().ifPresent(lines::complete);
         lines.times(GradeLine.Kind.ATTEMPT, attemptWords(inputs), inputs.worth());
         inputs.late().ifPresent(late -> lines.times(GradeLine.Kind.LATE, lateWords(late), late.factor()));
         lines.limit();
@@ -262,6 +256,17 @@ public record GradeSheet(
                         at.signum() < 0 ? "Raised to the minimum of 0 points" : "Capped at the maximum points",
                         within);
             }
+        }
+
+        /// Practice earns all points or none.
+        void complete(boolean done) {
+            limit();
+            to(
+                    GradeLine.Kind.LIMIT,
+                    done
+                            ? "Done: practice that passes earns all points"
+                            : "Not done: practice counts only if it passes",
+                    done ? possible : BigDecimal.ZERO);
         }
 
         void override(GradeOverride total) {

@@ -43,8 +43,10 @@ final class CheckOutcomes {
             return graded(check);
         }
         return graded(check)
-                .filter(_ -> FirstTries.isLearnersOwn(
-                        lab, check, submission.grade().standing().mode()))
+                .filter(outcome -> outcome == TaskOutcome.WRONG
+                        || outcome == TaskOutcome.PARTIAL
+                        || FirstTries.isLearnersOwn(
+                                lab, check, submission.grade().standing().mode()))
                 .map(outcome -> outcome == TaskOutcome.CORRECT && neededHelp(check) ? TaskOutcome.WRONG : outcome);
     }
 

@@ -5,7 +5,6 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.PinnedLab;
 import io.faultline.course.grades.AutomaticResult;
-import io.faultline.course.regrades.LastingRegrade;
 import io.faultline.course.regrades.RegradeId;
 import io.faultline.course.regrades.RegradeJob;
 import io.faultline.course.regrades.RegradeJob.State;
@@ -101,22 +100,27 @@ public final class RegradeTables {
                 .list();
     }
 
-    /// Returns the regrade in force, if it changes checks for later submissions too.
-    public Optional<LastingRegrade> findLasting(AssignmentId id) {
-        return sql.sql(JOBS + """
-                        where j.lasting and j.id = (select max(k.id) from regrade_job k
-                            where k.assignment_id = :id and k.state = 'PUBLISHED')""")
-                .param("id", id.value())
-                .query(RegradeTables::job)
-                .optional()
-                .filter(job -> job.policy().changesChecks())
-                .map(job -> new LastingRegrade(
-                        job.id(),
-                        job.policy(),
-                        sql.sql("select attempt_id from regrade_row where job_id = ?")
-                                .param(job.id().value())
-                                .query((row, _) -> new AttemptId(row.getLong(1)))
-                                .set()));
+    /// Returns, for each attempt that no regrade has changed, the policy of the last regrade before its submission.
+    public Map<AttemptId, RegradePolicy> lastingPolicies(AssignmentId id) {
+        var policies = new LinkedHashMap<AttemptId, RegradePolicy>();
+        sql.sql("""
+                select t.attempt_id, j.kind, j.awarded, j.excluded
+                from regrade_job j join assigned_attempt t on t.assignment_id = j.assignment_id
+                where j.assignment_id = :id and j.lasting and t.judged_by is null
+                and j.id = (select max(k.id) from regrade_job k where k.assignment_id = :id and k.state = 'PUBLISHED'
+                    and not exists (select 1 from regrade_row r where r.job_id = k.id and r.attempt_id = t.attempt_id))
+                """).param("id", id.value()).query(row -> {
+            policies.put(new AttemptId(row.getLong("attempt_id")), policy(row));
+        });
+        return policies;
+    }
+
+    /// Returns whether a regrade's credited and excluded checks also apply to later submissions.
+    public boolean isLasting(RegradeId id) {
+        return sql.sql("select lasting from regrade_job where id = ?")
+                .param(id.value())
+                .query(Boolean.class)
+                .single();
     }
 
     public List<RegradeJob> running() {
@@ -250,13 +254,17 @@ public final class RegradeTables {
                 row.getInt("diverged"),
                 row.getString("who_name"),
                 row.getObject("begun_at", OffsetDateTime.class).toInstant(),
-                new RegradePolicy(
-                        RegradePolicy.Kind.valueOf(row.getString("kind")),
-                        words(row.getString("awarded")),
-                        words(row.getString("excluded"))),
+                policy(row),
                 row.getString("reason"),
                 Optional.ofNullable(row.getObject("published_at", OffsetDateTime.class))
                         .map(OffsetDateTime::toInstant));
+    }
+
+    private static RegradePolicy policy(ResultSet row) throws SQLException {
+        return new RegradePolicy(
+                RegradePolicy.Kind.valueOf(row.getString("kind")),
+                words(row.getString("awarded")),
+                words(row.getString("excluded")));
     }
 
     private static List<String> words(String text) {

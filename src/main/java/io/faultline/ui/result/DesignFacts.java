@@ -109,7 +109,7 @@ record DesignFacts(FabricState state, boolean namesVms) {
         }
         return switch (witness.kind()) {
             case DISK -> "Disk witness";
-            case FILE_SHARE -> "File share witness";
+            case FILE_SHARE -> "File share witness " + witness.name();
             case CLOUD -> "Cloud witness";
         };
     }

@@ -6,17 +6,12 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Header;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.grading.HealthResult;
-import io.faultline.grading.HintBought;
 import io.faultline.grading.Score;
 import io.faultline.ui.verdict.CheckState;
 import io.faultline.ui.verdict.Grade;
 import io.faultline.ui.verdict.Points;
 import io.faultline.workbench.view.Aid;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The one figure that matters, whether it passes, and the receipt.
 final class ResultHead extends Header {
@@ -90,51 +85,12 @@ final class ResultHead extends Header {
             told.add(grade(result, passing, pass, passing.possible() < score.possible()));
         }
         if (result.isFinal() && !score.voided()) {
-            told.add(new Paragraph(losses(result)));
+            told.add(new Paragraph(LostPoints.describe(result)));
         } else if (score.penalty() > 0 && !score.voided()) {
             told.add(new Paragraph(Points.of(score.penalty()) + " deducted for hints and constraint violations."));
         }
         told.addClassName("result-score");
         return told;
-    }
-
-    /// Adds up the lost points by cause. The rows and the deductions explain each of them.
-    private static String losses(Result result) {
-        int checks = result.lab().steps().stream()
-                .flatMap(step -> result.rows(step).stream())
-                .mapToInt(Row::lost)
-                .sum();
-        int hints =
-                result.view().hintsRead().stream().mapToInt(HintBought::cost).sum();
-        int constraints = result.view().totals().score().penalty()
-                - hints
-                - result.health().penalty();
-        int remaining = result.view().totals().score().possible() - checks - hints - constraints;
-        boolean limited =
-                result.view().totals().health().deductions().stream().anyMatch(HealthResult.Deduction::limitsGrade);
-        // Ungraded answers are neither lost nor earned yet.
-        int damage = limited
-                ? remaining
-                        - result.view().totals().score().waiting()
-                        - result.view().totals().score().earned()
-                : Math.min(result.health().penalty(), remaining);
-        Score score = result.view().totals().score();
-        int capped = missedGoals(result).isEmpty() ? 0 : remaining - damage - score.waiting() - score.earned();
-        String causes = Stream.of(
-                        checks > 0 ? checks + " in tasks and questions" : "",
-                        damage > 0 ? damage + " for damage" : "",
-                        hints > 0 ? hints + " for hints" : "",
-                        constraints > 0 ? constraints + " for constraint violations" : "",
-                        capped > 0 ? capped + " to stay below the pass mark" : "")
-                .filter(cause -> !cause.isEmpty())
-                .collect(Collectors.joining(", "));
-        return causes.isEmpty() ? "No points lost." : "Points lost: " + causes + ".";
-    }
-
-    private static List<String> missedGoals(Result result) {
-        return result.lab()
-                .scoring()
-                .goalsOf(result.view().totals().health().missed().checks()::contains);
     }
 
     /// In an exam nothing is told before the end but how far it is.
@@ -191,9 +147,9 @@ final class ResultHead extends Header {
                             case PASSED -> score.waiting() == 0 ? "" : ungraded;
                             case UNDECIDED -> ungraded + " " + needed;
                             case NOT_PASSED ->
-                                missedGoals(result).isEmpty()
+                                LostPoints.missedGoals(result).isEmpty()
                                         ? needed
-                                        : "Required to pass: " + String.join(" ", missedGoals(result));
+                                        : "Required to pass: " + String.join(" ", LostPoints.missedGoals(result));
                             case VOIDED -> "A constraint violation voided this attempt.";
                         }));
         told.addClassName("result-grade");

@@ -149,7 +149,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         LearningPath path = labs.path();
         Optional<NextStep> next = NextStep.inCourse(labs, labId)
                 .or(() -> labId.equals(FinalExamPlan.BUILD_ID)
-                        ? Optional.empty()
+                        ? Optional.of(new NextStep("Back to assignments", "/"))
                         : path.next(labId, submittedLabs()).map(NextStep::toLab));
         boolean assigned = assignedLabs.open().contains(labId)
                 && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));

@@ -124,7 +124,8 @@ record Row(
     }
 
     private Row excluded() {
-        return brief(title, CheckState.DONE, 0, 0, "Excluded from the grade by a regrade.", false, Optional.empty());
+        return brief(
+                title, CheckState.EXCLUDED, 0, 0, "Excluded from the grade by a regrade.", false, Optional.empty());
     }
 
     /// Returns the row of a check that a regrade added.
@@ -195,7 +196,7 @@ record Row(
         return switch (state) {
             case FAILED, PARTLY -> told ? possible - counted().intValue() : 0;
             case OPEN -> told && submitted ? possible - counted().intValue() : 0;
-            case PASSED, DONE, SUBMITTED, WAITING, NOT_GRADABLE, NOT_MODELLED, LAPSED -> 0;
+            case PASSED, DONE, SUBMITTED, WAITING, NOT_GRADABLE, NOT_MODELLED, EXCLUDED, LAPSED -> 0;
         };
     }
 

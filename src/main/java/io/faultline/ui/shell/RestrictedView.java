@@ -39,9 +39,11 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
         var actions = new Div(back, reload);
         actions.addClassName("act");
         for (OpenExam exam : workbench.restrictions().openExams()) {
-            var resume = new Anchor("/bench/" + exam.attempt(), "Continue “" + exam.title() + "”");
-            resume.addClassNames("btn", "big");
-            actions.add(resume);
+            if (!exam.betweenParts()) {
+                var resume = new Anchor("/bench/" + exam.attempt(), "Continue “" + exam.title() + "”");
+                resume.addClassNames("btn", "big");
+                actions.add(resume);
+            }
         }
         add(
                 new H1("Not available right now"),

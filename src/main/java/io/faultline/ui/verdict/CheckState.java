@@ -20,6 +20,7 @@ public enum CheckState {
     WAITING("Not graded automatically", Mark.UNMONITORED, "isolated"),
     NOT_GRADABLE("Internal error: no points lost", Mark.PAUSED, "paused"),
     NOT_MODELLED("Not simulated: no points lost", Mark.UNKNOWN, "absent"),
+    EXCLUDED("Excluded", Mark.OFF, "faint"),
     LAPSED("Not needed: no points lost", Mark.OFF, "faint");
 
     private final String word;

@@ -39,7 +39,7 @@ final class AssignmentCard extends Article {
         var due = new Paragraph(GivenWords.due(one, given, now)
                 + given.dates()
                         .deadline()
-                        .map(end -> " · " + times.words(end, now))
+                        .map(end -> (now.isBefore(given.dates().opensAt()) ? " · due " : " · ") + times.words(end, now))
                         .orElse(""));
         due.addClassNames("s", "due");
         var head = new Div(title, tags, due);

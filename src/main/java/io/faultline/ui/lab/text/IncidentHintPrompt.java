@@ -30,7 +30,8 @@ record IncidentHintPrompt(Attempt attempt) {
         Runnable read = () -> read(hint, status);
         if (isCharged(cost)) {
             String price = " for " + percent(cost);
-            String text = "Each hint is deducted from your grade, and the solution no longer counts as unaided.";
+            String text =
+                    "Each hint is deducted from the points of this attempt, and the solution no longer counts as unaided.";
             new Question("Show a hint" + price + " of the points?", text, "Cancel", "Show hint" + price, read)
                     .primary()
                     .open();

@@ -356,7 +356,7 @@ final class TaskLine extends ListItem {
                     case NOT_GRADABLE -> "internal error";
                     case NOT_MODELLED -> "not simulated";
                     case LAPSED -> "not needed";
-                    case PASSED, PARTLY, OPEN, DONE, SUBMITTED, FAILED, WAITING -> "";
+                    case PASSED, PARTLY, OPEN, DONE, SUBMITTED, FAILED, WAITING, EXCLUDED -> "";
                 };
         Optional<String> decided = state.decidedAt()
                 .filter(_ -> remark.isEmpty() && bench.hasClock())
