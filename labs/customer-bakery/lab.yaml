@@ -40,7 +40,9 @@ checks:
       - title: RECIPES and TILLS are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 24
         perVm: &vms { of: "['RECIPES', 'TILLS']", count: 2 }
-        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        forEach: &nodes >- # The nodes of the clusters that have these VMs.
+          [['HV01', 'HV02', 'HV11', 'HV21', 'HV31'].filter(node, node in nodes && ['RECIPES', 'TILLS'].exists(name, vms[name].owner in clusters[nodes[node].cluster].members))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
@@ -56,23 +58,28 @@ checks:
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
         pass: Each host lost power in turn, and another one restarted its VMs in time.
         fail: >-
-          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
-          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !clusters[nodes[vms[vm].owner].cluster].up ? (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'the cluster had no witness'
+          : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 16
     why: "Two nodes need a witness that is available whenever one of them can fail."
     acceptance:
       - title: The other hosts carry on if any one fails at night.
+        points: 16
+        perVm: *vms
         forEach: *nodes
         script: &failure
-          - &members { expect: "cluster.up && ['RECIPES', 'TILLS'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - &outside { if: "cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad)", run: Invoke-Fault -Witness }
+          - { expect: "vms[vm].owner in nodes && clusters[nodes[vms[vm].owner].cluster].up", fail: "{{vm}} did not run on a node of a running cluster." }
+          - { if: "clusters[nodes[vms[vm].owner].cluster].witness.online && (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'Cloud' || clusters[nodes[vms[vm].owner].cluster].witness.name.matches('(?i)' + share.bad))", run: "Invoke-Fault -Witness {{nodes[vms[vm].owner].cluster}}" }
           - +10m
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
-          - { expect: "cluster.up", fail: "{{item}} lost power at night; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
-        condition: "cluster.up"
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].up", fail: "{{item}} lost power at night; the cluster stopped, because {{clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'it had no witness' : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: "clusters[nodes[vms[vm].owner].cluster].up"
         pass: Each host lost power in turn, at night, and the cluster kept quorum.
         fail: The cluster stopped.
   - id: live-migration
@@ -164,7 +171,7 @@ checks:
           - { expect: "replications['OVENS'].replicaOnline", fail: "OVENS failed over, but did not start on {{replications['OVENS'].to}} in time." }
         condition: "[vms[replications['OVENS'].replica]].all(copy, copy.networkConnected && copy.config.vlan == 0)"
         pass: "Users reached OVENS on {{replications['OVENS'].to}} after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
-        fail: "OVENS started on {{replications['OVENS'].to}}, but was not connected to the users' network."
+        fail: "OVENS started on {{replications['OVENS'].to}}, but {{vms[replications['OVENS'].replica].networkConnected ? 'its VLAN ID kept users from reaching it' : 'was not connected to the switch LAN'}}."
 
 guards:
   - id: no-outage

@@ -36,7 +36,9 @@ checks:
       - title: CHARTS and BOOKING are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 24
         perVm: &vms { of: "['CHARTS', 'BOOKING']", count: 2 }
-        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        forEach: &nodes >- # The nodes of the clusters that have these VMs.
+          [['HV01', 'HV02', 'HV03', 'HV11'].filter(node, node in nodes && ['CHARTS', 'BOOKING'].exists(name, vms[name].owner in clusters[nodes[node].cluster].members))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
@@ -52,23 +54,28 @@ checks:
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
         pass: Each host lost power in turn, and another one restarted its VMs in time.
         fail: >-
-          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
-          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !clusters[nodes[vms[vm].owner].cluster].up ? (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'the cluster had no witness'
+          : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 16
     why: "Two nodes need a witness that is available whenever one of them can fail."
     acceptance:
       - title: The other hosts carry on if any one fails while the Internet line is down.
+        points: 16
+        perVm: *vms
         forEach: *nodes
         script: &failure
-          - &members { expect: "cluster.up && ['CHARTS', 'BOOKING'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - &outside { if: "cluster.witness.kind == 'Cloud'", run: Invoke-Fault -Witness }
+          - { expect: "vms[vm].owner in nodes && clusters[nodes[vms[vm].owner].cluster].up", fail: "{{vm}} did not run on a node of a running cluster." }
+          - { if: "clusters[nodes[vms[vm].owner].cluster].witness.online && (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'Cloud')", run: "Invoke-Fault -Witness {{nodes[vms[vm].owner].cluster}}" }
           - +10m
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
-          - { expect: "cluster.up", fail: "{{item}} lost power while the Internet line is down; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
-        condition: "cluster.up"
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].up", fail: "{{item}} lost power while the Internet line is down; the cluster stopped, because {{clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'it had no witness' : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: "clusters[nodes[vms[vm].owner].cluster].up"
         pass: Each host lost power in turn, while the Internet line is down, and the cluster kept quorum.
         fail: The cluster stopped.
   - id: live-migration
@@ -79,7 +86,7 @@ checks:
       - title: CHARTS and BOOKING stay online when their host is emptied.
         points: 12
         perVm: *vms
-        forEach: "[(cluster.members.filter(node, (node in vms['CHARTS'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
+        forEach: "[(['HV01', 'HV02', 'HV03', 'HV11'].filter(node, node in nodes && (node in vms['CHARTS'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -115,13 +122,14 @@ checks:
           - *start
           - +3m
           - *placed
-          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
+          - { expect: "vms[vm].config.possibleOwners.size() > 1", fail: "{{vm}} had no other possible owner." }
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[item].cluster}} -Node {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
         pass: The VMs were started on each of their hosts in turn, and live migrated to another.
         fail: >-
           {{vm}} was started on {{item}}, and could not be live migrated to
-          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
+          {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
   - id: storage-migration
     step: build
     points: 12
@@ -169,7 +177,7 @@ checks:
           - { expect: "replications['LAB'].replicaOnline", fail: "LAB failed over, but did not start on {{replications['LAB'].to}} in time." }
         condition: "[vms[replications['LAB'].replica]].all(copy, copy.networkConnected && copy.config.vlan == 0)"
         pass: "Users reached LAB on {{replications['LAB'].to}} after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
-        fail: "LAB started on {{replications['LAB'].to}}, but was not connected to the users' network."
+        fail: "LAB started on {{replications['LAB'].to}}, but {{vms[replications['LAB'].replica].networkConnected ? 'its VLAN ID kept users from reaching it' : 'was not connected to the switch LAN'}}."
 
 guards:
   - id: no-outage

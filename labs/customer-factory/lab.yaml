@@ -42,7 +42,9 @@ checks:
       - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 20
         perVm: &vms { of: "['PLANNING', 'QUALITY']", count: 2 }
-        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        forEach: &nodes >- # The nodes of the clusters that have these VMs.
+          [['HV01', 'HV02', 'HV03', 'HV11', 'HV21', 'HV31'].filter(node, node in nodes && ['PLANNING', 'QUALITY'].exists(name, vms[name].owner in clusters[nodes[node].cluster].members))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
@@ -58,32 +60,41 @@ checks:
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
         pass: Each host lost power in turn, and another one restarted its VMs in time.
         fail: >-
-          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
-          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !clusters[nodes[vms[vm].owner].cluster].up ? (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'the cluster had no witness'
+          : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
       - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes if a second host fails an hour after the first.
         points: 4
+        perVm: *vms
         forEach: *nodes
         script: &failure # The item is the node that is left.
-          - &members { expect: "cluster.up && ['PLANNING', 'QUALITY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - { expect: "cluster.members.size() > 2", fail: "The cluster had only two nodes, so none was left after a second failure." }
-          - "Invoke-Fault -PowerLoss {{at('test').cluster.members.filter(node, node != item)[0]}}"
+          - { expect: "vms[vm].owner in nodes && clusters[nodes[vms[vm].owner].cluster].up", fail: "{{vm}} did not run on a node of a running cluster." }
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].members.size() > 2", fail: "The cluster had fewer than three nodes, so none was left after a second failure." }
+          - "Invoke-Fault -PowerLoss {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[0]}}"
           - +1h
-          - "Invoke-Fault -PowerLoss {{at('test').cluster.members.filter(node, node != item)[1]}}"
+          - "Invoke-Fault -PowerLoss {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[1]}}"
           - +{{hostRtoMinutes}}m
-          - { expect: "cluster.up", fail: "{{at('test').cluster.members.filter(node, node != item)[0]}} and then {{at('test').cluster.members.filter(node, node != item)[1]}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
-        condition: "['PLANNING', 'QUALITY'].all(name, vms[name].online)"
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].up", fail: "{{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[0]}} and then {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[1]}} lost power; the cluster stopped, because {{clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'it had no witness' : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: *reachable
         pass: Two hosts lost power one after the other, and all VMs were back in time.
         fail: >-
-          {{at('test').cluster.members.filter(node, node != item)[0]}} and then {{at('test').cluster.members.filter(node, node != item)[1]}} lost power; the cluster kept quorum, but {{['PLANNING', 'QUALITY'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+          {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[0]}} and then {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[1]}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network'
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 20
     why: "After one of three nodes has failed, the other two need a witness to survive the next failure."
     acceptance:
       - title: The other hosts carry on if a second host fails an hour after the first.
+        points: 20
+        perVm: *vms
         forEach: *nodes
         script: *failure
-        condition: "cluster.up"
+        condition: "clusters[nodes[vms[vm].owner].cluster].up"
         pass: Two hosts lost power one after the other, and the cluster kept quorum.
         fail: The cluster stopped.
   - id: live-migration
@@ -158,7 +169,7 @@ checks:
           - { expect: "replications['ROBOTS'].replicaOnline", fail: "ROBOTS failed over, but did not start on {{replications['ROBOTS'].to}} in time." }
         condition: "[vms[replications['ROBOTS'].replica]].all(copy, copy.networkConnected && copy.config.vlan == 0)"
         pass: "Users reached ROBOTS on {{replications['ROBOTS'].to}} after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
-        fail: "ROBOTS started on {{replications['ROBOTS'].to}}, but was not connected to the users' network."
+        fail: "ROBOTS started on {{replications['ROBOTS'].to}}, but {{vms[replications['ROBOTS'].replica].networkConnected ? 'its VLAN ID kept users from reaching it' : 'was not connected to the switch LAN'}}."
 
 guards:
   - id: no-outage

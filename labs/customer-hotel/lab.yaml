@@ -31,7 +31,9 @@ checks:
       - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 16
         perVm: &vms { of: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE']", count: 4 }
-        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        forEach: &nodes >- # The nodes of the clusters that have these VMs.
+          [['HV01', 'HV02', 'HV03', 'HV04'].filter(node, node in nodes && ['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].exists(name, vms[name].owner in clusters[nodes[node].cluster].members))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
@@ -47,29 +49,38 @@ checks:
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
         pass: Each host lost power in turn, and another one restarted its VMs in time.
         fail: >-
-          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
-          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !clusters[nodes[vms[vm].owner].cluster].up ? (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'the cluster had no witness'
+          : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
       - title: ROOMS, KEYS, KITCHEN and WEBSITE are online within {{hostRtoMinutes}} minutes if either power circuit loses power.
         points: 8
+        perVm: *vms
         forEach: "['HV01', 'HV03']"
         script: &failure
-          - &members { expect: "cluster.up && ['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - { expect: "vms[vm].owner in nodes && clusters[nodes[vms[vm].owner].cluster].up", fail: "{{vm}} did not run on a node of a running cluster." }
           - "Invoke-Fault -PowerLoss {{item}}, {{item == 'HV01' ? 'HV02' : 'HV04'}}"
           - +{{hostRtoMinutes}}m
-          - { expect: "cluster.up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
-        condition: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].online)"
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'it had no witness' : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: *reachable
         pass: Each power circuit lost power in turn, and all VMs were back in time.
         fail: >-
-          {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster kept quorum, but {{['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+          {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network'
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 20
     why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
     acceptance:
       - title: The other hosts carry on if either power circuit loses power.
+        points: 20
+        perVm: *vms
         forEach: "['HV01', 'HV03']"
         script: *failure
-        condition: "cluster.up"
+        condition: "clusters[nodes[vms[vm].owner].cluster].up"
         pass: Each power circuit lost power in turn, and the cluster kept quorum.
         fail: The cluster stopped.
   - id: live-migration
@@ -80,7 +91,7 @@ checks:
       - title: ROOMS, KEYS, KITCHEN and WEBSITE stay online when their host is emptied.
         points: 14
         perVm: *vms
-        forEach: "[(cluster.members.filter(node, (node in vms['ROOMS'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
+        forEach: "[(['HV01', 'HV02', 'HV03', 'HV04'].filter(node, node in nodes && (node in vms['ROOMS'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -116,13 +127,14 @@ checks:
           - *start
           - +3m
           - *placed
-          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
+          - { expect: "vms[vm].config.possibleOwners.size() > 1", fail: "{{vm}} had no other possible owner." }
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[item].cluster}} -Node {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
         pass: The VMs were started on each of their hosts in turn, and live migrated to another.
         fail: >-
           {{vm}} was started on {{item}}, and could not be live migrated to
-          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
+          {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
   - id: storage-spaces-direct
     step: build
     points: 14
@@ -142,9 +154,10 @@ checks:
         fail: "{{vm}} went offline when the drive {{item}} failed."
       - title: The data of these VMs stays available if either power circuit loses power.
         points: 6
+        perVm: *vms
         forEach: "['HV01', 'HV03']"
         script: *failure
-        condition: "['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].all(name, vms[name].config.diskVolumes.all(volume, volume in virtualDisks && virtualDisks[volume].online))"
+        condition: "vms[vm].config.diskVolumes.all(volume, volume in virtualDisks && virtualDisks[volume].online)"
         pass: Each power circuit lost power in turn, and the volumes stayed online.
         fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; some data of the VMs had no copy on the other hosts."
   - id: storage-migration

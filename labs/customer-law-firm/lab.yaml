@@ -33,7 +33,9 @@ checks:
       - title: CASES, BILLING and ARCHIVE are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 16
         perVm: &vms { of: "['CASES', 'BILLING', 'ARCHIVE']", count: 3 }
-        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        forEach: &nodes >- # The nodes of the clusters that have these VMs.
+          [['HV01', 'HV02', 'HV03', 'HV04', 'HV11'].filter(node, node in nodes && ['CASES', 'BILLING', 'ARCHIVE'].exists(name, vms[name].owner in clusters[nodes[node].cluster].members))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
@@ -49,21 +51,26 @@ checks:
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
         pass: Each host lost power in turn, and another one restarted its VMs in time.
         fail: >-
-          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
-          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !clusters[nodes[vms[vm].owner].cluster].up ? (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'the cluster had no witness'
+          : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 14
     why: "Three nodes keep a majority of the votes when one fails. Two nodes need a witness."
     acceptance:
       - title: The other hosts carry on if any one fails.
+        points: 14
+        perVm: *vms
         forEach: *nodes
         script: &failure
-          - &members { expect: "cluster.up && ['CASES', 'BILLING', 'ARCHIVE'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
+          - { expect: "vms[vm].owner in nodes && clusters[nodes[vms[vm].owner].cluster].up", fail: "{{vm}} did not run on a node of a running cluster." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
-          - { expect: "cluster.up", fail: "{{item}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
-        condition: "cluster.up"
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].up", fail: "{{item}} lost power; the cluster stopped, because {{clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'it had no witness' : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: "clusters[nodes[vms[vm].owner].cluster].up"
         pass: Each host lost power in turn, and the cluster kept quorum.
         fail: The cluster stopped.
   - id: live-migration
@@ -74,7 +81,7 @@ checks:
       - title: CASES, BILLING and ARCHIVE stay online when their host is emptied.
         points: 12
         perVm: *vms
-        forEach: "[(cluster.members.filter(node, (node in vms['CASES'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
+        forEach: "[(['HV01', 'HV02', 'HV03', 'HV04', 'HV11'].filter(node, node in nodes && (node in vms['CASES'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -110,13 +117,14 @@ checks:
           - *start
           - +3m
           - *placed
-          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
+          - { expect: "vms[vm].config.possibleOwners.size() > 1", fail: "{{vm}} had no other possible owner." }
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[item].cluster}} -Node {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
         pass: The VMs were started on each of their hosts in turn, and live migrated to another.
         fail: >-
           {{vm}} was started on {{item}}, and could not be live migrated to
-          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{item == 'HV04' ? ', because their processors have different manufacturers' : ''}}.
+          {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{item == 'HV04' ? ', because their processors have different manufacturers' : ''}}.
   - id: storage-spaces-direct
     step: build
     points: 12
@@ -181,7 +189,7 @@ checks:
           - { expect: "replications['NOTARY'].replicaOnline", fail: "NOTARY failed over, but did not start on {{replications['NOTARY'].to}} in time." }
         condition: "[vms[replications['NOTARY'].replica]].all(copy, copy.networkConnected && copy.config.vlan == 0)"
         pass: "Users reached NOTARY on {{replications['NOTARY'].to}} after {{int(elapsed) / 60}} min {{int(elapsed) % 60}} s."
-        fail: "NOTARY started on {{replications['NOTARY'].to}}, but was not connected to the users' network."
+        fail: "NOTARY started on {{replications['NOTARY'].to}}, but {{vms[replications['NOTARY'].replica].networkConnected ? 'its VLAN ID kept users from reaching it' : 'was not connected to the switch LAN'}}."
 
 guards:
   - id: no-outage

@@ -32,7 +32,9 @@ checks:
       - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes of a failure of any host.
         points: 22
         perVm: &vms { of: "['GRADES', 'MAIL', 'FILES', 'LIBRARY']", count: 4 }
-        forEach: &nodes "cluster.members.size() > 0 ? cluster.members : ['HV01']"
+        forEach: &nodes >- # The nodes of the clusters that have these VMs.
+          [['HV01', 'HV02', 'HV03', 'HV04'].filter(node, node in nodes && ['GRADES', 'MAIL', 'FILES', 'LIBRARY'].exists(name, vms[name].owner in clusters[nodes[node].cluster].members))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: # Each VM is restarted on the host under test if it may run there, so it does not matter where the learner left it.
           - &online { expect: "vms[vm].online", fail: "{{vm}} was not online before the test." }
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
@@ -48,30 +50,39 @@ checks:
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
         pass: Each host lost power in turn, and another one restarted its VMs in time.
         fail: >-
-          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !cluster.up ? (cluster.witness.kind == 'None' ? 'the cluster had no witness' : 'the cluster had lost quorum')
-          : !csvs.all(volume, csvs[volume].online) ? 'a volume was offline' : 'its role was ' + vms[vm].role}}.
+          {{item}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network' : !clusters[nodes[vms[vm].owner].cluster].up ? (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'the cluster had no witness'
+          : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
       - title: GRADES, MAIL, FILES and LIBRARY are online within {{hostRtoMinutes}} minutes if either server room loses power.
         points: 8
+        perVm: *vms
         forEach: "['HV01', 'HV03']"
         script: &failure
-          - &members { expect: "cluster.up && ['GRADES', 'MAIL', 'FILES', 'LIBRARY'].all(name, vms[name].owner in cluster.members)", fail: "The VMs did not run on the nodes of a cluster." }
-          - &outside { if: "item == 'HV01' && (cluster.witness.kind == 'Cloud' || cluster.witness.name.matches('(?i)' + share.bad))", run: Invoke-Fault -Witness }
+          - { expect: "vms[vm].owner in nodes && clusters[nodes[vms[vm].owner].cluster].up", fail: "{{vm}} did not run on a node of a running cluster." }
           - "Invoke-Fault -PowerLoss {{item}}, {{item == 'HV01' ? 'HV02' : 'HV04'}}"
+          - { if: "clusters[nodes[vms[vm].owner].cluster].witness.online && (item == 'HV01' && (clusters[nodes[vms[vm].owner].cluster].witness.kind == 'Cloud' || clusters[nodes[vms[vm].owner].cluster].witness.name.matches('(?i)' + share.bad)))", run: "Invoke-Fault -Witness {{nodes[vms[vm].owner].cluster}}" }
           - +{{hostRtoMinutes}}m
-          - { expect: "cluster.up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{cluster.witness.kind == 'None' ? 'it had no witness' : !cluster.witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
-        condition: "['GRADES', 'MAIL', 'FILES', 'LIBRARY'].all(name, vms[name].online)"
+          - { expect: "clusters[nodes[vms[vm].owner].cluster].up", fail: "{{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster stopped, because {{clusters[nodes[vms[vm].owner].cluster].witness.kind == 'None' ? 'it had no witness' : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'its witness was unreachable too' : 'too few votes were left'}}." }
+        condition: *reachable
         pass: Each server room lost power in turn, and all VMs were back in time.
         fail: >-
-          {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; the cluster kept quorum, but {{['GRADES', 'MAIL', 'FILES', 'LIBRARY'].filter(name, !vms[name].online)[0]}} stayed down{{csvs.all(volume, csvs[volume].online) ? '' : ', because a volume was offline'}}.
+          {{item}} and {{item == 'HV01' ? 'HV02' : 'HV04'}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network'
+          : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
+          : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 22
     why: "When half of the nodes fail at once, the others need the vote of a witness that does not fail with them."
     acceptance:
       - title: The other hosts carry on if either server room loses power.
+        points: 22
+        perVm: *vms
         forEach: "['HV01', 'HV03']"
         script: *failure
-        condition: "cluster.up"
+        condition: "clusters[nodes[vms[vm].owner].cluster].up"
         pass: Each server room lost power in turn, and the cluster kept quorum.
         fail: The cluster stopped.
   - id: live-migration
@@ -82,7 +93,7 @@ checks:
       - title: GRADES, MAIL, FILES and LIBRARY stay online when their host is emptied.
         points: 16
         perVm: *vms
-        forEach: "[(cluster.members.filter(node, (node in vms['GRADES'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
+        forEach: "[(['HV01', 'HV02', 'HV03', 'HV04'].filter(node, node in nodes && (node in vms['GRADES'].config.possibleOwners)) + ['HV01'])[0]]" # The next check tests the other processors.
         script:
           - *online
           - *clustered
@@ -118,13 +129,14 @@ checks:
           - *start
           - +3m
           - *placed
-          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{cluster.name}} -Node {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
+          - { expect: "vms[vm].config.possibleOwners.size() > 1", fail: "{{vm}} had no other possible owner." }
+          - { if: "vms[vm].owner == item", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[item].cluster}} -Node {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}} -MigrationType Live" }
           - settle
         condition: "vms[vm].online && vms[vm].owner != item"
         pass: The VMs were started on each of their hosts in turn, and live migrated to another.
         fail: >-
           {{vm}} was started on {{item}}, and could not be live migrated to
-          {{cluster.members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
+          {{clusters[nodes[vms[vm].owner].cluster].members.filter(node, node != item && (node in vms[vm].config.possibleOwners))[0]}}{{vms[vm].compatibility == 'Off' ? ', because it did not use processor compatibility mode' : ''}}.
   - id: storage-migration
     step: build
     points: 16

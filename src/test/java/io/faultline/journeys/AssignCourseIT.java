@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class AssignCourseIT extends Journey {
 
+    /// Only these have grades to release; the units are practice.
+    private static final int EXAM_PARTS = 4;
+
     @Test
     void aDoubleClickAssignsTheCourseOnce() {
         ProblemGuard.allowNotifications("assignments were created in");
@@ -20,7 +23,7 @@ class AssignCourseIT extends Journey {
         go(page, classUrl + "/assignments/new?course");
         page.getByText("Change selection").click();
         assertThat(page.locator(".schedule-table")).isVisible();
-        int count = page.locator(".course-selection input:checked").count();
+        int count = page.locator(".course-selection input:checked").count() + EXAM_PARTS;
         Assertions.assertThat(Axe.serious(page, "assign-course")).isEmpty();
         for (int width : List.of(390, 1366)) {
             page.setViewportSize(width, 768);
@@ -38,7 +41,7 @@ class AssignCourseIT extends Journey {
         list.hover(); // waits for the end of the opening animation
         double top = list.boundingBox().y;
         JoinIT.button(page, "Select all").click();
-        assertThat(JoinIT.button(page, "Release grades for " + count + " assignments"))
+        assertThat(JoinIT.button(page, "Release grades for " + EXAM_PARTS + " assignments"))
                 .isVisible();
         Assertions.assertThat(list.boundingBox().y).isEqualTo(top);
         assertThat(page.getByText("Learners will see their grades")).isInViewport();

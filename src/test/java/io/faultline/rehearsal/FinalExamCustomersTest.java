@@ -8,6 +8,7 @@ import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.console.CommandTraits;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.grading.TestResult;
 import io.faultline.lab.Check;
 import io.faultline.lab.Guard;
 import io.faultline.lab.Lab;
@@ -247,6 +248,9 @@ class FinalExamCustomersTest {
         LabRun run = LabRun.start(Play.of(SERIES, seed, Mode.EXAM));
         moves.forEach(run::attempt);
         run.stage().handIn();
+        assertThat(run.sheet().health().tests())
+                .as("A design must fail on its fault, and not on a test that cannot run")
+                .noneMatch(test -> test.outcome() == TestResult.Outcome.NOT_CHECKED);
         return run.sheet().score().earned();
     }
 }

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Sorts what the attempts of a final exam showed by subject. The subjects are the units that have incidents: a check
-/// of
-/// the build has the ID of its unit, and an incident belongs to the unit that teaches its cause.
+/// of the build has the ID of its unit, and an incident belongs to the unit that teaches its cause.
 @NullMarked
 public record SubjectEvidence(CoursePlan course, Map<AttemptId, IncidentRecord> incidents) {
 

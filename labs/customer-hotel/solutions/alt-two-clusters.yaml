@@ -1,0 +1,20 @@
+# Builds two clusters, each with one node on either circuit.
+- Stop-VM WEBSITE -ComputerName HV04
+- Set-VMProcessor WEBSITE -ComputerName HV04 -CompatibilityForMigrationEnabled $true
+- Start-VM WEBSITE -ComputerName HV04
+- New-Cluster -Name C1 -Node HV01,HV03 -StaticAddress 10.0.0.50 -NoStorage
+- New-Cluster -Name C2 -Node HV02,HV04 -StaticAddress 10.0.0.51 -NoStorage
+- Set-ClusterQuorum -Cluster C1 -FileShareWitness \\FS1\Spare
+- Set-ClusterQuorum -Cluster C2 -FileShareWitness \\FS1\Spare
+- Enable-ClusterStorageSpacesDirect -CimSession C1 -Confirm:$false
+- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName V1 -FileSystem CSVFS_ReFS -Size 1TB -CimSession C1
+- Enable-ClusterStorageSpacesDirect -CimSession C2 -Confirm:$false
+- New-Volume -StoragePoolFriendlyName S2D* -FriendlyName V2 -FileSystem CSVFS_ReFS -Size 1TB -CimSession C2
+- Move-VMStorage -VMName ROOMS -ComputerName HV01 -DestinationStoragePath C:\ClusterStorage\V1\ROOMS
+- Add-ClusterVirtualMachineRole -VMName ROOMS -Cluster C1
+- Move-VMStorage -VMName KITCHEN -ComputerName HV03 -DestinationStoragePath C:\ClusterStorage\V1\KITCHEN
+- Add-ClusterVirtualMachineRole -VMName KITCHEN -Cluster C1
+- Move-VMStorage -VMName KEYS -ComputerName HV02 -DestinationStoragePath C:\ClusterStorage\V2\KEYS
+- Add-ClusterVirtualMachineRole -VMName KEYS -Cluster C2
+- Move-VMStorage -VMName WEBSITE -ComputerName HV04 -DestinationStoragePath C:\ClusterStorage\V2\WEBSITE
+- Add-ClusterVirtualMachineRole -VMName WEBSITE -Cluster C2
