@@ -3,6 +3,7 @@ package io.faultline.ui.flows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.account.InstructorFixture;
+import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.StaffRole;
 import io.faultline.course.store.AssignmentTables;
@@ -25,6 +26,7 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
 
     private final ApplicationContext beans;
     private final List<String> course;
+    private final List<String> withExam;
     private int clicks;
 
     @Autowired
@@ -33,6 +35,10 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
         this.beans = beans;
         course = beans.getBean(Labs.class).course().units().stream()
                 .flatMap(unit -> Stream.concat(unit.lab().stream(), unit.incidentId().stream()))
+                .toList();
+        withExam = Stream.concat(
+                        course.stream(),
+                        beans.getBean(Labs.class).course().finalExam().orElseThrow().partIds().stream())
                 .toList();
     }
 
@@ -49,9 +55,11 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
         clicks++;
 
         assertThat(clicks).isEqualTo(4);
-        assertThat(stored()).extracting(one -> one.lab().id()).isEqualTo(course);
+        assertThat(stored()).extracting(one -> one.lab().id()).isEqualTo(withExam);
         assertThat(instructor.texts(".given-card h4").getFirst()).startsWith("Unit 2 lab");
-        assertThat(instructor.texts(".given-card .tag")).containsOnly("Guided", "Unaided");
+        assertThat(instructor.texts(".given-card .tag"))
+                .filteredOn(tag -> !tag.startsWith("weight"))
+                .containsOnly("Guided", "Unaided", "practice", "Exam");
         assertThat(instructor.texts(".given-card h4")).contains("Unit 3 incident: Differences between hosts");
     }
 
@@ -69,35 +77,25 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
     }
 
     @Test
-    void anIncidentSubmittedBeforeItsLabShowsItsGradeAndTheLabComesNext() {
+    void anIncidentSubmittedBeforeItsLabIsNotDoneAndTheLabComesNext() {
         SimulatedBrowser instructor = assignCourse();
         SimulatedBrowser learner = newLearner("Pat");
         assertThat(learner.attributes(".start .primary", "href")).containsExactly("/?intro");
         assertThat(learner.texts(".start .primary")).hasSize(1);
 
-        String result =
-                learner.press("Start: Unit 2 incident: Live migration").path().replace("bench", "result");
+        learner.press("Start: Unit 2 incident: Live migration");
         learner.await(() -> assertThat(learner.texts("command-line")).isNotEmpty());
         learner.press("Show solution").press("Give up and show solution");
         learner.await(
-                () -> assertThat(learner.text()).contains("Automatic score: 0 of 100 points.", "Grade calculation"));
+                () -> assertThat(learner.text()).contains("Released grade: 0 of 100 points.", "Grade calculation"));
 
         assertThat(learner.open("/").texts(".course-header span")).contains("Unit 2: Live migration");
         assertThat(learner.attributes(".start .primary", "aria-label"))
                 .singleElement()
                 .asString()
                 .startsWith("Start: Unit 2 lab");
-        assertThat(learner.text()).doesNotContain("grade available");
+        assertThat(learner.texts(".your-assignments ul").getFirst()).contains("Not done");
         assertThat(instructor.open(teach("results")).texts(".outcome-name")).containsExactly("Live migration");
-
-        instructor.open(teach("assignments/" + stored().get(1).id().value())).press("Release grades…");
-        assertThat(instructor.texts(".release-choice .option-row").getFirst())
-                .contains("Unit 2 incident", "1 of 1 submitted");
-        instructor.press("Release grades for 1 assignment");
-
-        assertThat(learner.open("/").texts(".your-assignments summary").getFirst())
-                .endsWith("1 grade available");
-        learner.open(result).await(() -> assertThat(learner.text()).contains("Released grade: 0 of 100 points."));
     }
 
     @Test
@@ -106,7 +104,7 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
         assignCourse();
 
         assertThat(second.press(createButton()).text()).contains("No assignment was created.", "already assigned");
-        assertThat(stored()).hasSameSizeAs(course);
+        assertThat(stored()).hasSameSizeAs(withExam);
         assertThat(second.open(teach("assignments/new?course")).text())
                 .contains("The core course is already assigned.");
     }
@@ -119,7 +117,8 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
         assertThat(learner.texts(".your-assignments ul").getFirst())
                 .containsSubsequence("Unit 2 lab", "Unit 2 incident")
                 .doesNotContain("Unit 3");
-        assertThat(learner.texts(".your-assignments summary").getFirst()).startsWith(course.size() - 2 + " more to do");
+        assertThat(learner.texts(".your-assignments summary").getFirst())
+                .contains(course.size() - 2 + " to do", "4 upcoming");
         assertThat(learner.attributes(".tour-link a", "href")).containsExactly("/?intro");
 
         learner.press(
@@ -140,6 +139,13 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
     @Test
     void severalAssignmentsAreReleasedTogetherFromTheGradebookOrFromOneOfThem() {
         SimulatedBrowser instructor = assignCourse();
+        // Practice is released from the start.
+        asInstructor(
+                beans,
+                () -> stored().stream()
+                        .filter(Assignment::isPractice)
+                        .map(one -> beans.getBean(Gradebook.class).takeBackRelease(one.id(), "To release them again."))
+                        .toList());
         List<Assignment> all = stored();
 
         instructor.open(teach("assignments/" + all.getFirst().id().value())).press("Release grades…");
@@ -170,7 +176,7 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
     }
 
     private String createButton() {
-        return "Create " + course.size() + " assignments";
+        return "Create " + withExam.size() + " assignments";
     }
 
     private void followLink(SimulatedBrowser browser, String text) {

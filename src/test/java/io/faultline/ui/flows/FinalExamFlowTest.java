@@ -2,6 +2,8 @@ package io.faultline.ui.flows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.HasHelper;
 import io.faultline.course.Assignments;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.Dates;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -25,7 +28,9 @@ class FinalExamFlowTest extends InstructorFlow {
     @Test
     void fromTheCourseFormToTheReleasedResult() {
         SimulatedBrowser instructor = newInstructor().open(classPath() + "/assignments/new?course");
-        assertThat(instructor.text()).contains("Each assignment has 2% of all weights");
+        List<String> help =
+                instructor.onView(Component.class, view -> helperTexts(view).toList());
+        assertThat(help).anyMatch(text -> text.startsWith("Each assignment has 2% of all weights"));
         instructor.press("Create 19 assignments");
         Assignments assignments = beans.getBean(Assignments.class);
         List<Assignment> all = asInstructor(beans, () -> assignments.of(classId()));
@@ -64,9 +69,7 @@ class FinalExamFlowTest extends InstructorFlow {
 
         assertThat(instructor.text()).contains("0 passed, 1 not passed", "The grades are released.");
         assertThat(learner.open("/grades").text())
-                .contains(
-                        "Not passed: the build did not pass",
-                        "Quorum Not met The VMs did not run on the nodes of a cluster.");
+                .contains("Not passed: the build did not pass", "did not run on a node of a running cluster.");
         learner.open("/result/" + attempt)
                 .await(() ->
                         assertThat(learner.text()).contains("Reference design", "Open this customer in the Advisor"));
@@ -85,5 +88,11 @@ class FinalExamFlowTest extends InstructorFlow {
                         .open("/?lab=" + FinalExamPlan.BUILD_ID)
                         .text())
                 .doesNotContain("Start exam");
+    }
+
+    private static Stream<String> helperTexts(Component parent) {
+        return Stream.concat(
+                Stream.ofNullable(parent instanceof HasHelper field ? field.getHelperText() : null),
+                parent.getChildren().flatMap(FinalExamFlowTest::helperTexts));
     }
 }
