@@ -39,7 +39,7 @@ checks:
     points: 24
     why: "A failover needs a clustered VM, storage that another node can reach, and quorum."
     acceptance:
-      - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes of a failure of any host.
+      - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes of a failure of any host, wherever they run.
         points: 20
         perVm: &vms { of: "['PLANNING', 'QUALITY']", count: 2 }
         forEach: &nodes >- # The nodes of the clusters that have these VMs.
@@ -50,11 +50,11 @@ checks:
           - &clustered { expect: "vms[vm].clustered", fail: "{{vm}} could run only on {{vms[vm].owner}}, because it was not a clustered role." }
           - &stop Stop-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +2m
-          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners)", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
+          - &move { if: "vms[vm].owner != item && (item in vms[vm].config.possibleOwners) && !(vms[vm].config.antiAffinityPeers.size() > 0 || clusters[nodes[vms[vm].owner].cluster].config.affinityRules.exists(rule, rule.contains(vm)))", run: "Move-ClusterVirtualMachineRole -Name {{vm}} -Cluster {{nodes[vms[vm].owner].cluster}} -Node {{item}} -MigrationType Quick" }
           - +1m
           - &start Start-VM {{vm}} -ComputerName {{vms[vm].owner}}
           - +3m
-          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !(item in vms[vm].config.possibleOwners))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
+          - &placed { expect: "vms[vm].online && (vms[vm].owner == item || !((item in vms[vm].config.possibleOwners) && !(vms[vm].config.antiAffinityPeers.size() > 0 || clusters[nodes[vms[vm].owner].cluster].config.affinityRules.exists(rule, rule.contains(vm)))))", fail: "{{vm}} could not be started on {{item}}{{vms[vm].config.diskVolumes.exists(volume, volume.endsWith('-D')) ? ', because it was stored on a local drive' : ''}}." }
           - Invoke-Fault -PowerLoss {{item}}
           - +{{hostRtoMinutes}}m
         condition: &reachable "vms[vm].online && vms[vm].networkConnected && vms[vm].config.vlan == 0"
@@ -64,7 +64,9 @@ checks:
           : !clusters[nodes[vms[vm].owner].cluster].witness.online ? 'the witness was unreachable too' : 'the cluster had lost quorum')
           : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
           : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
-          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left'
+          : vms[vm].role == 'Unmonitored' ? 'the cluster was still waiting for the host'
+          : (vms[vm].config.antiAffinityPeers.size() > 0 || clusters[nodes[vms[vm].owner].cluster].config.affinityRules.exists(rule, rule.contains(vm))) ? 'an affinity rule left it no host' : 'its role was ' + vms[vm].role}}.
       - title: PLANNING and QUALITY are online within {{hostRtoMinutes}} minutes if a second host fails an hour after the first.
         points: 4
         perVm: *vms
@@ -83,7 +85,9 @@ checks:
           {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[0]}} and then {{at('test').clusters[nodes[item].cluster].members.filter(node, node != item)[1]}} lost power; {{vm}} stayed down, because {{vms[vm].online ? 'it had no network'
           : vms[vm].config.diskVolumes.exists(volume, volume in csvs && !csvs[volume].online) ? 'its volume was offline'
           : !vms[vm].clustered ? 'it was not a clustered role' : vms[vm].priority == 0 ? 'its priority was No Auto Start'
-          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left' : 'its role was ' + vms[vm].role}}.
+          : !vms[vm].config.possibleOwners.exists(node, hosts[node].running) ? 'none of its possible owners was left'
+          : vms[vm].role == 'Unmonitored' ? 'the cluster was still waiting for the host'
+          : (vms[vm].config.antiAffinityPeers.size() > 0 || clusters[nodes[vms[vm].owner].cluster].config.affinityRules.exists(rule, rule.contains(vm))) ? 'an affinity rule left it no host' : 'its role was ' + vms[vm].role}}.
   - id: quorum
     step: build
     points: 20

@@ -154,8 +154,15 @@ class FinalExamTest {
                 .hasSize(2)
                 .allMatch(one -> one.text().startsWith("Incident not solved: "));
         assertThat(mine()).isEmpty();
+        ReleasedGrades platform = room.get(ReleasedGrades.class);
+        assertThat(platform.findByClass(room.theClass().id())).isEmpty();
 
         release(build);
+        assertThat(platform.findByClass(room.theClass().id()))
+                .as("one column for each part on the learning platform")
+                .filteredOn(grade -> grade.learner().equals(school.zoe.person().id()))
+                .extracting(grade -> grade.points().orElseThrow().intValue())
+                .containsExactly(100, 100, 0, 0);
         assertThat(room.assignments.of(room.theClass().id())).allMatch(Assignment::isReleased);
         assertThat(mine()).extracting(FinalExamResult::subjects).containsExactly(result().subjects());
 

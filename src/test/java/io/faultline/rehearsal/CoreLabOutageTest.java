@@ -83,7 +83,8 @@ class CoreLabOutageTest {
             if (outage == Outage.POWER_LOSS && penalty > COST * charged.size()) {
                 // The other node's VMs stop too when the cluster loses quorum.
                 assertThat(run.events()).as(name).anyMatch(event -> event.name().equals("QuorumLost"));
-            } else if (outage == Outage.TURN_OFF && charged.isEmpty()) {
+            } else if ((outage == Outage.TURN_OFF || outage == Outage.RESET) && charged.isEmpty()) {
+                // A lab that permits the outage can still ask for a clean shutdown.
                 assertThat(penalty).as(name).isLessThan(COST);
             } else {
                 assertThat(penalty).as(name).isEqualTo(COST * charged.size());
