@@ -20,7 +20,7 @@ class ReferenceDesignFlowTest extends BrowserlessFlow {
         SimulatedBrowser learner = submit("build-for-host-failure");
 
         learner.await(() -> assertThat(learner.texts(".reference-design .different"))
-                .contains("Quorum witness Different None File share witness"));
+                .anyMatch(row -> row.startsWith("Quorum witness Different None File share witness \\\\")));
         assertThat(learner.text()).contains("Your design", "A difference is not a mistake");
     }
 

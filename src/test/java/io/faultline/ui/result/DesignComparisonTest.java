@@ -52,7 +52,7 @@ class DesignComparisonTest {
         assertThat(rows.stream().flatMap(row -> row.reference().stream()))
                 .containsExactly(
                         "2 nodes: HV01, HV02",
-                        "File share witness",
+                        "File share witness \\\\ROUTER\\Witness",
                         "0 s",
                         "2 VMs: Storage Spaces Direct, two-way mirror",
                         "2 VMs: external switch on a team of 2 adapters",
