@@ -36,6 +36,7 @@ import io.faultline.workbench.library.LearningPath;
 import io.faultline.workbench.library.RelatedLabs;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Closed;
+import io.faultline.workbench.model.OpenExam;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
@@ -149,7 +150,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         LearningPath path = labs.path();
         Optional<NextStep> next = NextStep.inCourse(labs, labId)
                 .or(() -> labId.equals(FinalExamPlan.BUILD_ID)
-                        ? Optional.of(new NextStep("Back to assignments", "/"))
+                        ? nextPartOfFinalExam()
                         : path.next(labId, submittedLabs()).map(NextStep::toLab));
         boolean assigned = assignedLabs.open().contains(labId)
                 && path.items().stream().anyMatch(item -> item.lab().id().equals(labId));
@@ -175,6 +176,13 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
                 });
             }
         });
+    }
+
+    private Optional<NextStep> nextPartOfFinalExam() {
+        return workbench.restrictions().openExams().stream()
+                .filter(OpenExam::betweenParts)
+                .findFirst()
+                .map(_ -> new NextStep("Continue the final exam", "/"));
     }
 
     private Optional<AssignedResult> assignedResult(Attempt attempt) {

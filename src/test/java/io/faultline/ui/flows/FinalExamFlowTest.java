@@ -57,7 +57,7 @@ class FinalExamFlowTest extends InstructorFlow {
         String attempt = learner.path().replace("/bench/", "");
         learner.press("Submit").press("Submit exam");
         learner.await(() -> assertThat(learner.text())
-                .contains("Submitted If a host fails")
+                .contains("Submitted If a host fails", "Continue the final exam")
                 .doesNotContain("Done", "steps complete", "Next lab"));
         learner.await(() -> assertThat(learner.open("/grades").text())
                 .contains("Submitted, not released")
