@@ -133,8 +133,10 @@ public final class DeskLoad {
             columns.add(room.assign(room.plan()));
         }
         var table = table(columns);
-        double pure = seconds(() -> GradeFiles.write("", table, ExportShape.CANVAS, Locale.ENGLISH, Instant.EPOCH));
-        double pureAgain = again(() -> GradeFiles.write("", table, ExportShape.CANVAS, Locale.ENGLISH, Instant.EPOCH));
+        double pure = seconds(
+                () -> GradeFiles.write("", table, List.of(), ExportShape.CANVAS, Locale.ENGLISH, Instant.EPOCH));
+        double pureAgain =
+                again(() -> GradeFiles.write("", table, List.of(), ExportShape.CANVAS, Locale.ENGLISH, Instant.EPOCH));
         for (var column : columns) {
             people.forEach(person -> judged(room, column, person, 1));
         }

@@ -13,12 +13,6 @@ public final class GradeFiles {
 
     private GradeFiles() {}
 
-    /// Returns the file for a matrix without a final exam.
-    public static GradeExport write(
-            String className, GradeMatrix matrix, ExportShape shape, Locale country, Instant now) {
-        return write(className, matrix, List.of(), shape, country, now);
-    }
-
     /// Returns the file for a matrix. A workbook also gets the results of the final exam.
     ///
     /// @param className its ASCII letters and digits become part of the file name

@@ -160,7 +160,7 @@ class GradeCsvTest {
     }
 
     private static GradeExport write(String className, GradeMatrix matrix, ExportShape shape, Locale country) {
-        return GradeFiles.write(className, matrix, shape, country, NOON);
+        return GradeFiles.write(className, matrix, List.of(), shape, country, NOON);
     }
 
     private static String csv(GradeExport export) {
