@@ -89,6 +89,7 @@ checks:
     before:
       - { event: NodePaused, where: "node == plan.patched && byLearner" }
       - { event: NodeRestarted, where: "node == plan.patched" }
+    while: "nodes[plan.patched].paused"
     pass: "{{plan.patched}} was paused before it restarted at {{seen.at}}."
     fail: "{{plan.patched}} restarted at {{seen.at}}, and you had not paused it."
     why: "The cluster does not place roles on a paused node. It also records which roles it drained, so that they can fail back."

@@ -85,6 +85,7 @@ checks:
     before:
       - { event: NodePaused, where: "node == plan.one" }
       - { event: NodeRestarted, where: "node == plan.one" }
+    while: "nodes[plan.one].paused"
     pass: "{{plan.one}} was paused before it restarted at {{seen.at}}."
     fail: "{{plan.one}} is {{nodes[plan.one].state}}. Pause and drain it before it restarts."
     why: "Draining live migrates the VMs off the node, and the cluster places no new roles on it."
@@ -98,6 +99,7 @@ checks:
     before:
       - { event: StorageMaintenanceSet, where: "host == plan.one && on" }
       - { event: NodeRestarted, where: "node == plan.one" }
+    while: "plan.one in pool.maintenance"
     pass: "The drives of {{plan.one}} were in storage maintenance mode before the restart at {{seen.at}}."
     fail: "Servers in storage maintenance mode: {{pool.maintenance}}. {{plan.one}} must be one of them before it restarts."
     why: "Storage maintenance mode lets pending writes complete, and first checks that all data has an up-to-date copy on another server."

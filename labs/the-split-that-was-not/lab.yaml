@@ -127,6 +127,7 @@ checks:
     points: 5
     needs: [preferred]
     before: [ { event: PreferredSiteSet, where: "site == town.main" }, { event: PartStopped, where: "nodes.size() == 2 && nodes.all(n, n == town.c || n == town.d)" } ]
+    while: "cluster.preferredSite == town.main"
     pass: "At {{seen.at}} the Cluster service stopped on {{seen.nodes}}. {{town.main}} keeps running."
     fail: "{{town.far}} has not stopped while {{town.main}} was the preferred site. The cluster runs on {{cluster.members}}, and the preferred site is set to “{{cluster.preferredSite}}”."
     why: "With PreferredSite set, the same site keeps running each time the WAN link fails."

@@ -3,10 +3,14 @@ package io.faultline.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.Sweep;
+import io.faultline.console.Reply;
+import io.faultline.console.Shell;
+import io.faultline.fabric.command.Command;
 import io.faultline.grading.Sheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Mode;
 import io.faultline.lab.Sentence;
+import io.faultline.lab.Tense;
 import io.faultline.lab.TextBlock;
 import io.faultline.lab.reader.LabFolder;
 import io.faultline.lab.reader.LabLibrary;
@@ -90,6 +94,52 @@ class TickTruthTest {
                     .ifPresent(fault -> ticked.add(leg.task().html() + " " + fault));
         }
         assertThat(ticked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labsThatCheckAnOrder")
+    void aPreparationThatWasTakenBackDoesNotCount(String lab) {
+        TaskRoute text = TaskRoute.ofText(Play.of(LabLibrary.shipped().lab(lab), 1, Mode.GUIDED));
+        TaskRoute solution = solution(text);
+        List<String> ticked = new ArrayList<>();
+        for (int i = 1; i < text.legs().size(); i++) {
+            TaskRoute.Leg leg = text.legs().get(i);
+            for (int earlier = Math.max(0, i - 2); earlier < i && checksAnOrder(text, leg); earlier++) {
+                for (Command inverse : inverses(text, upTo(solution, earlier).stage(), earlier)) {
+                    LabRun run = upTo(solution, i);
+                    String undo = Shell.print(run.stage().state(), run.now(), inverse);
+                    Stream<String> commands = Stream.concat(
+                            Stream.of(undo, "Start-Sleep -Seconds 600"),
+                            leg.moves().stream().map(Move::text));
+                    if (text.isOpen(leg, run.stage()) && passes(text, run, i, commands)) {
+                        ticked.add(leg.task().html() + " " + undo);
+                    }
+                }
+            }
+        }
+        assertThat(ticked).isEmpty();
+    }
+
+    static List<String> labsThatCheckAnOrder() {
+        return SolutionPlayback.labs(Mode.GUIDED).stream()
+                .filter(lab -> LabLibrary.shipped().lab(lab).checks().stream()
+                        .anyMatch(check -> check.tense() instanceof Tense.Before))
+                .toList();
+    }
+
+    private static boolean checksAnOrder(TaskRoute text, TaskRoute.Leg leg) {
+        return leg.task().checks().stream()
+                .anyMatch(id -> text.play().lab().check(id).orElseThrow().tense() instanceof Tense.Before);
+    }
+
+    /// Returns the commands that take back the configuration changes of a task.
+    private static List<Command> inverses(TaskRoute text, Stage start, int leg) {
+        return text.legs().get(leg).moves().stream()
+                .map(move -> Shell.interpret(
+                        start.state(), start.now(), move.text(), text.play().consoleOptions()))
+                .flatMap(reply -> reply instanceof Reply.Commands given ? given.commands().stream() : Stream.empty())
+                .flatMap(command -> InverseCommands.ofConfiguration(command, start.state()).stream())
+                .toList();
     }
 
     private static String outcome(Play play, TextBlock.Task task) {
