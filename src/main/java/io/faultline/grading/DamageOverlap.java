@@ -3,6 +3,7 @@ package io.faultline.grading;
 import io.faultline.grading.HealthResult.Deduction;
 import io.faultline.lab.Lab;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import java.util.function.ToIntFunction;
 
 /// The checks and constraints that fail for the same cause as a damage. That cause costs the larger of the two amounts.
 ///
+/// @param constraints an outage rule is listed once for each VM that the cause took offline
 /// @param points what they cost. A lost point counts for only one damage.
 public record DamageOverlap(List<String> checks, List<String> constraints, int points) {
 
@@ -31,6 +33,9 @@ public record DamageOverlap(List<String> checks, List<String> constraints, int p
 
         List<Deduction> result = new ArrayList<>(deductions);
         result.replaceAll(damage -> damage.withOverlapPoints(0));
+        int[] charged = result.stream()
+                .mapToInt(damage -> damage.overlap().charges(lab))
+                .toArray();
         List<ToIntFunction<Deduction>> rounds = List.of(
                 damage -> damage.fullPoints(lab.points()),
                 damage -> damage.limitsGrade() ? Integer.MAX_VALUE : 0,
@@ -39,12 +44,23 @@ public record DamageOverlap(List<String> checks, List<String> constraints, int p
             for (int i = 0; i < result.size(); i++) {
                 Deduction damage = result.get(i);
                 int points = damage.overlap().points();
-                points += take(inConstraints, damage.overlap().constraints(), limit.applyAsInt(damage) - points);
+                int ofConstraints = take(
+                        inConstraints,
+                        damage.overlap().constraints(),
+                        Math.min(charged[i], limit.applyAsInt(damage) - points));
+                charged[i] -= ofConstraints;
+                points += ofConstraints;
                 points += take(inChecks, damage.overlap().checks(), limit.applyAsInt(damage) - points);
                 result.set(i, damage.withOverlapPoints(points));
             }
         }
         return result;
+    }
+
+    private int charges(Lab lab) {
+        return lab.guards().stream()
+                .mapToInt(guard -> guard.penalty() * Collections.frequency(constraints, guard.id()))
+                .sum();
     }
 
     private static int take(Map<String, Integer> available, List<String> ids, int limit) {

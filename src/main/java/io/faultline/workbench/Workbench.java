@@ -386,6 +386,9 @@ public class Workbench {
         if (givens.isWithheld(id)) {
             return Purpose.WITHHELD;
         }
+        if (givens.isUngraded(id)) {
+            return Purpose.ASSIGNED_PRACTICE;
+        }
         return givens.isReleased(id) ? Purpose.GIVEN : Purpose.UNRELEASED;
     }
 

@@ -9,6 +9,7 @@ import io.faultline.course.incidents.IncidentStatus;
 import io.faultline.course.incidents.Incidents;
 import io.faultline.course.results.OutcomeCounts;
 import io.faultline.course.results.TaskResult;
+import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.HintBought;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
@@ -106,6 +107,42 @@ class PracticeAssignmentTest {
                 .singleElement()
                 .satisfies(technology ->
                         assertThat(technology.counts().wrongShare()).isOne());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "4, 0, false", "4, 2, false", "0, 0, true", "2, 0, true"})
+    void anIncidentIsDoneExactlyWhenItIsSolved(int hints, int wrongGuesses, boolean outage) {
+        Assignment incident = course.assignPractice(INCIDENT, Mode.CHALLENGE);
+        Attempt attempt = school.start(incident, school.zoe);
+        for (int hint = 1; hint <= hints; hint++) {
+            room.bench.hint(attempt.id(), "incident", hint);
+        }
+        FabricState state = attempt.initialState().orElseThrow();
+        state.hosts().stream()
+                .limit(wrongGuesses)
+                .forEach(host -> school.enter(
+                        attempt, "Repair-Fault -PowerLoss " + host.id().name()));
+        course.solve(attempt, _ -> true);
+        if (outage) {
+            state.hosts()
+                    .forEach(host -> room.bench.play(
+                            attempt.id(),
+                            List.of(
+                                    "$vms = Get-VM -ComputerName " + host.id().name()
+                                            + " | Where-Object State -eq Running",
+                                    "$vms | Stop-VM -TurnOff -Force",
+                                    "$vms | Start-VM")));
+        }
+        room.bench.handIn(attempt.id());
+
+        assertThat(school.grade(incident).standing().penalty())
+                .isEqualTo(10 * hints + 20 * wrongGuesses + (outage ? 20 : 0));
+        assertThat(room.get(Incidents.class).find(attempt.id()).orElseThrow().status())
+                .isEqualTo(
+                        outage
+                                ? IncidentStatus.REPAIRED_WITH_HARM
+                                : hints > 0 ? IncidentStatus.AIDED : IncidentStatus.UNAIDED);
+        assertThat(points(incident)).isEqualByComparingTo(outage ? "0" : "100");
     }
 
     @Test

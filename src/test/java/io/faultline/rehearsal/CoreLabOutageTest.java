@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Causes and repairs each kind of outage in each step of the core labs. What a lab permits is taken from its text.
 @NullMarked
@@ -126,6 +127,30 @@ class CoreLabOutageTest {
         assertThat(run.sheet().score().best())
                 .as("%s %s", lost, run.sheet().guards())
                 .isEqualTo(points);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Stop-VM SQL01 -ComputerName HV01",
+                "Disconnect-VMNetworkAdapter -VMName SQL01 -ComputerName HV01",
+                "Stop-VM SQL01 -ComputerName HV01 // settle // Remove-VM SQL01 -ComputerName HV01 -Force"
+            })
+    void theOutageOfAnotherVmDoesNotPayForDamage(String damage) {
+        List<Integer> alone = overlaps(damage);
+
+        assertThat(alone).anyMatch(points -> points >= COST);
+        assertThat(overlaps("Restart-VM FILE01 -ComputerName HV01 -Force // settle // " + damage))
+                .isEqualTo(alone);
+    }
+
+    private static List<Integer> overlaps(String script) {
+        LabRun run = reach("move-a-running-vm-to-new-storage", "");
+        Stream.of((script + " // settle").split(" // ", -1)).forEach(line -> type(run, line));
+        Damage.submit(run);
+        return run.sheet().health().deductions().stream()
+                .map(deduction -> deduction.overlap().points())
+                .toList();
     }
 
     /// Plays the reference solution until the steps before the given one are complete, or to its end.

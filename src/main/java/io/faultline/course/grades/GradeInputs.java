@@ -94,10 +94,21 @@ public record GradeInputs(
     }
 
     /// Returns whether submitted practice passes its lab. Neither lateness nor an unread answer counts against it.
+    /// An incident must be solved, unless an instructor has overridden a part of its result.
     public Optional<Boolean> isDone() {
-        return completion.map(mark -> mark.passes(GradeSheet.of(new GradeInputs(
-                        checks, deductions, voided, marks, overrides, 1, BigDecimal.ONE, Optional.empty(), health))
-                .bestCase()));
+        return completion.map(mark -> mark.mustBeSolved() && overrides.isEmpty() && !health.isUnfinished()
+                ? health.result().isAccepted() && health.result().violations().isEmpty()
+                : mark.passes(GradeSheet.of(new GradeInputs(
+                                checks,
+                                deductions,
+                                voided,
+                                marks,
+                                overrides,
+                                1,
+                                BigDecimal.ONE,
+                                Optional.empty(),
+                                health))
+                        .bestCase()));
     }
 
     public Optional<ManualMark> mark(String check) {

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 ///
 /// @param percent that passes
 /// @param apart   ids of the checks that do not count for it
-public record PassMark(int percent, Set<String> apart) {
+/// @param mustBeSolved whether practice is done when its incident is solved, whatever its points
+public record PassMark(int percent, Set<String> apart, boolean mustBeSolved) {
     private static final PassMark USUAL = of(60);
 
     public PassMark {
@@ -20,7 +21,7 @@ public record PassMark(int percent, Set<String> apart) {
 
     /// Of all points.
     public static PassMark of(int percent) {
-        return new PassMark(percent, Set.of());
+        return new PassMark(percent, Set.of(), false);
     }
 
     /// @param lab empty when nobody can read it any more
@@ -34,7 +35,8 @@ public record PassMark(int percent, Set<String> apart) {
                 lab.checks().stream()
                         .filter(check -> !lab.scoring().rules().counts(check))
                         .map(Check::id)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                lab.isIncident() && lab.scoring().rules().gradesDamageByLevel());
     }
 
     public boolean passes(GradeSheet sheet) {

@@ -24,6 +24,7 @@ import io.faultline.lab.health.HealthFact;
 import io.faultline.rehearsal.health.HealthComparison.Loss;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -101,17 +102,27 @@ record DamageLinks(Lab lab, Variant variant, Sheet sheet, HealthComparison compa
         return all;
     }
 
-    /// Returns the IDs of the constraints that were violated by causing these losses.
+    /// Returns the ID of a constraint once for each time that it charges for causing these losses.
     List<String> constraints(Collection<Loss> causes) {
         List<HealthReading> effects = effectsOf(causes);
         return lab.guards().stream()
-                .filter(guard -> sheet.guards().stream()
+                .flatMap(guard -> sheet.guards().stream()
                         .filter(verdict -> verdict.checkId().equals(guard.id()))
-                        .anyMatch(verdict -> effects.stream()
-                                .anyMatch(effect ->
-                                        violated(guard.never(), verdict, effect) || isCharged(verdict, effect))))
-                .map(Guard::id)
+                        .flatMap(verdict -> Collections.nCopies(charges(guard, verdict, effects), guard.id()).stream()))
                 .toList();
+    }
+
+    /// The VMs of a host that the learner stopped have restarted elsewhere, so all charges count for the host.
+    private int charges(Guard guard, Verdict verdict, List<HealthReading> effects) {
+        if (effects.stream().anyMatch(effect -> effect.fact() == HOST_ONLINE && isCharged(verdict, effect))) {
+            return verdict.offline().size();
+        }
+        int vms = (int) effects.stream()
+                .filter(effect -> isCharged(verdict, effect))
+                .map(HealthReading::name)
+                .distinct()
+                .count();
+        return vms == 0 && effects.stream().anyMatch(effect -> violated(guard.never(), verdict, effect)) ? 1 : vms;
     }
 
     /// An outage rule charges once for a VM, however often it went offline.

@@ -37,8 +37,8 @@ final class AuditValues {
                 || kind == AuditKind.REGRADE_UNDONE) {
             return stored.replaceFirst("^r(\\d+)", "lab revision $1")
                     .replaceFirst(" 1 attempts$", " 1 attempt")
-                    .replace(", in full: ", ", full points: ")
-                    .replace(", left out: ", ", excluded: ");
+                    .replace(", in full: ", ", checks with full points: ")
+                    .replace(", left out: ", ", excluded checks: ");
         }
         if (kind == AuditKind.ASSIGNMENT_CREATED) {
             return CREATED.matcher(stored)

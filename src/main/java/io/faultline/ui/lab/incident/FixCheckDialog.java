@@ -58,7 +58,10 @@ final class FixCheckDialog extends Dialog {
                 back.setText("Keep working");
                 back.addClassName("primary");
                 report.filter(AcceptanceReport::finished)
-                        .ifPresentOrElse(found -> show(found, consoleBusy), this::showUnfinished);
+                        .ifPresentOrElse(
+                                found -> show(
+                                        found, consoleBusy, attempt.purpose().isGraded()),
+                                this::showUnfinished);
             }
         });
     }
@@ -68,7 +71,7 @@ final class FixCheckDialog extends Dialog {
         content.add(new Paragraph("Nothing was submitted. Let running operations finish, and check again."));
     }
 
-    private void show(AcceptanceReport report, boolean consoleBusy) {
+    private void show(AcceptanceReport report, boolean consoleBusy, boolean graded) {
         if (report.isFlawless() && !consoleBusy) {
             closeAndSubmit();
             return;
@@ -96,9 +99,10 @@ final class FixCheckDialog extends Dialog {
                                 ? " The status panel still shows the present."
                                 : "")));
         if (!report.violations().isEmpty()) {
-            content.add(
-                    new Paragraph(
-                            "A violation cannot be undone, so this incident can no longer count as solved. You can still finish the repair, or submit it as is."));
+            content.add(new Paragraph(
+                    graded
+                            ? "A violation cannot be undone, so this incident can no longer count as solved. You can still finish the repair, or submit it as is."
+                            : "To solve this incident, select Undo until you are back before the violation."));
         }
         results.add(new AcceptanceList(report));
         if (!report.isSolved()) {

@@ -10,7 +10,6 @@ import io.faultline.ui.lab.pane.Pane;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.BenchView;
-import io.faultline.workbench.model.Purpose;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +63,7 @@ public final class IncidentActions extends Div implements Pane {
     }
 
     private String consequence() {
-        return attempt.purpose() == Purpose.PRACTICE
+        return !attempt.purpose().isGraded()
                 ? "An unresolved incident does not count toward your progress, but you can solve its cause in a later one."
                 : "This attempt is graded as it is now: it earns 0 points unless all acceptance tests pass, and damage and violations cost points.";
     }

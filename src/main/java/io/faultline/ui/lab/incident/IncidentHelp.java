@@ -10,7 +10,6 @@ import com.vaadin.flow.component.html.Paragraph;
 import io.faultline.grading.WrongRepairs;
 import io.faultline.lab.Mode;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.model.Purpose;
 import java.util.List;
 
 /// Explains the rules of an incident. The text is the same for every cause.
@@ -46,7 +45,7 @@ public final class IncidentHelp extends Dialog {
                 new H3("Ask a technician"),
                 new Paragraph(
                         "You need a technician only if you find that hardware has failed. Change settings with Windows cmdlets."),
-                new Paragraph(WrongRepairs.rule(attempt.purpose() != Purpose.PRACTICE)),
+                new Paragraph(WrongRepairs.rule(attempt.purpose().isGraded())),
                 parts);
         if (attempt.lab().orElseThrow().hints().stream()
                 .anyMatch(hint -> hint.about().isPresent())) {

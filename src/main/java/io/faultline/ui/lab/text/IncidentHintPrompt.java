@@ -5,7 +5,6 @@ import io.faultline.lab.Hint;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.shell.Later;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.model.Purpose;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -61,7 +60,7 @@ record IncidentHintPrompt(Attempt attempt) {
     }
 
     private boolean isCharged(int cost) {
-        return cost > 0 && attempt.purpose() != Purpose.PRACTICE;
+        return cost > 0 && attempt.purpose().isGraded();
     }
 
     private String percent(int cost) {

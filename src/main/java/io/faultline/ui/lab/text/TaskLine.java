@@ -282,7 +282,8 @@ final class TaskLine extends ListItem {
         }
         shown = now;
         tests = List.of();
-        showState(now.state(), now.state().word().toLowerCase(Locale.ROOT));
+        boolean withheld = now.state() == CheckState.OPEN && !state.progress().graded();
+        showState(now.state(), withheld ? "not graded yet" : now.state().word().toLowerCase(Locale.ROOT));
         getElement().setAttribute("data-state", now.state().key());
         showTime(state, now.state());
         passes.setVisible(!passable.isEmpty());

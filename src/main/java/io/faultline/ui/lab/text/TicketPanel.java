@@ -20,7 +20,6 @@ import io.faultline.ui.lab.pane.CommandCode;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
 import io.faultline.workbench.Attempt;
-import io.faultline.workbench.model.Purpose;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,7 +63,7 @@ public final class TicketPanel extends Div implements Pane {
                 .distinct()
                 .collect(Collectors.joining(" ")));
         constraints.addClassName("dim");
-        if (attempt.purpose() != Purpose.PRACTICE) {
+        if (attempt.purpose().isGraded()) {
             constraints.add(new Text(
                     " Sending a technician to hardware that works costs " + WrongRepairs.PERCENT + "% of the points."));
         }
