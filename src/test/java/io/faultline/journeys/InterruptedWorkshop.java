@@ -128,6 +128,11 @@ final class InterruptedWorkshop {
     private void recordAndPrint() throws IOException {
         mouse.act(flow.button("Record the decision"));
         flow.field("Rationale").fill("It meets our targets.");
+        flow.field("Decided by").focus();
+        page.waitForFunction("() => Object.values(sessionStorage).includes('It meets our targets.')");
+        page.reload();
+        flow.button("Record the decision").click();
+        assertThat(flow.field("Rationale")).hasValue("It meets our targets.");
         mouse.act(flow.button("Record"));
         page.locator(".signed-part").waitFor(new Locator.WaitForOptions().setTimeout(DesignFlowPage.SIMULATION_MILLIS));
         for (String text : List.of("version 1", "It meets our targets.", REASON, "12,345", "export.xlsx")) {

@@ -33,6 +33,7 @@ import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.DesignTitle;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.result.verdict.RecoveryEstimate.Phase;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.time.Duration;
@@ -132,6 +133,7 @@ public final class VerdictProperties {
             int order = less.get(i).state().compareTo(more.get(i).state());
             worsened += order > 0 ? 1 : 0;
             if (order < 0
+                    && !(context.endsWith("ostMemory") && startsLonger(more.get(i), less.get(i)))
                     && more.get(i).checks(CheckOutcome.FAILED).stream()
                             .noneMatch(check -> MAXIMUM_SIZES.contains(check.rule()))) {
                 violations.add(context + " reverses the order: "
@@ -142,6 +144,14 @@ public final class VerdictProperties {
                                 .toList());
             }
         }
+    }
+
+    /// VMs go to the hosts with the most free memory, so larger hosts at one site can have more VMs to start.
+    private static boolean startsLonger(RequirementResult more, RequirementResult less) {
+        return more.estimate()
+                        .length(Phase.VM_START_QUEUE)
+                        .compareTo(less.estimate().length(Phase.VM_START_QUEUE))
+                > 0;
     }
 
     private static Map<String, Scenario> variants(Scenario scenario, LongUnaryOperator scale) {
@@ -180,8 +190,13 @@ public final class VerdictProperties {
             if (asGood && design.aims().isEmpty()) {
                 return; // It was shown only for comparison.
             }
-            (asGood ? displaced : violations)
-                    .add(context + "is replaced by "
+            // A witness that a file states is in a third location, which a proposed file share need not be.
+            boolean better = after.allDesigns().stream()
+                    .anyMatch(other -> other.count(VerdictState.NOT_MET) < design.count(VerdictState.NOT_MET));
+            boolean addsWitness =
+                    design.changes().stream().anyMatch(change -> change.values().has(ScenarioField.WITNESS_APART));
+            (asGood || (better && addsWitness) ? displaced : violations)
+                    .add(context + "after " + changes(design) + " it is replaced by "
                             + after.allDesigns().stream()
                                     .map(other -> other.title() + changes(other))
                                     .toList());

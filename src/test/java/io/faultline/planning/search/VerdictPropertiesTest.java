@@ -43,7 +43,8 @@ class VerdictPropertiesTest {
                 "stretch-cluster-with-planned-move",
                 "single-node-pool",
                 "one-more-setting",
-                "raw-capacity-limit"
+                "raw-capacity-limit",
+                "uneven-restarts"
             })
     void aDesignIsStillOfferedAfterItsChanges(String name) {
         VerdictProperties properties = new VerdictProperties();

@@ -159,8 +159,9 @@ public final class DesignProperties {
                                         design.design().architecture()))
                         .requirements()
                         .get(i);
-                // The bill divides storage among the recovery hosts, but a scenario states only their total.
+                // A scenario states only the total storage of the recovery hosts, and one frequency for all groups.
                 boolean limited = !verdict.limits().isEmpty()
+                        || !design.design().groupsWithLongerFrequency().isEmpty()
                         || after.limits().stream()
                                 .anyMatch(limit -> limit.rule().equals("DST-020"));
                 require(

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `bench designs` checks the same properties on 3,000 scenarios and on ten of full size.
 @Tag("long")
@@ -104,5 +106,15 @@ class DesignPropertiesTest {
                             .allMatch(change ->
                                     scenario.target().allows(change.values().without(ScenarioField.PROCESSORS))));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stretch-cluster-without-site", "two-frequencies"})
+    void aScenarioThatOnceFailedHasNoViolation(String name) {
+        DesignProperties properties = new DesignProperties(1);
+        properties.check(1, RandomScenarios.kept(name));
+
+        assertThat(properties.verdicts()).isNotEmpty();
+        assertThat(properties.violations()).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.planning.assessment.purchase;
 
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Piece;
 import io.faultline.advisor.Processor;
 import io.faultline.advisor.ProductLimit;
@@ -10,6 +11,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.bill.PurchaseNote;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,12 +70,24 @@ public final class HostPurchaseNotes {
                 .filter(change -> change.piece() == Piece.HOSTS)
                 .flatMap(change -> change.causes().stream())
                 .anyMatch(cause -> cause.rule().equals(VCPU_RATIO_RULE));
-        if (!decisive
-                || Stream.of(true, false).noneMatch(primary -> needsLastHost(SiteHosts.of(design, changes, primary)))
-                || design.scenario().policy().vcpusPerCore().isPresent()) {
+        OrganizationPolicy policy = design.scenario().policy();
+        if (!decisive || policy.vcpusPerCore().isPresent()) {
             return Optional.empty();
         }
-        String assumption = "Hosts sized at " + design.limits().get(ProductLimit.VCPUS_PER_CORE) + " vCPUs per core";
+        int limit = design.limits().get(ProductLimit.VCPUS_PER_CORE);
+        List<SiteHosts> sites = Stream.of(true, false)
+                .map(primary -> SiteHosts.of(design, changes, primary))
+                .filter(site -> !site.bought().isEmpty() && exceeds(site, 1, limit))
+                .toList();
+        if (sites.isEmpty()) {
+            return Optional.empty();
+        }
+        int headroom = policy.newHardwareHeadroomPercent();
+        BigDecimal reduced = BigDecimal.valueOf(limit * (100L - headroom), 2).stripTrailingZeros();
+        String assumption = headroom == 0 || sites.stream().anyMatch(site -> exceeds(site, 0, reduced.doubleValue()))
+                ? "Hosts sized at " + limit + " vCPUs per core"
+                : "Hosts sized at " + reduced.toPlainString() + " vCPUs per core (" + limit + ", less " + headroom
+                        + "% headroom)";
         int load = design.layout().readings().cpuLoadPercent();
         return Optional.of(
                 new PurchaseNote(
@@ -87,21 +101,20 @@ public final class HostPurchaseNotes {
                                 + "If the peak load allows it, set a higher ratio in the policy; fewer hosts may then suffice."));
     }
 
-    /// Returns whether a site could do with one host fewer, but would then exceed the ratio.
-    private static boolean needsLastHost(SiteHosts site) {
+    /// Returns whether a site that has so many hosts fewer still runs, but exceeds a ratio.
+    private static boolean exceeds(SiteHosts site, int fewerHosts, double vcpusPerCore) {
         InfrastructureDesign design = site.design();
         var context = new CheckContext(design, design.limits());
         int spare = site.primary() && !design.topology().stretched() ? context.spareHosts() : 0;
         int cores = site.all().stream()
                 .mapToInt(site::cores)
                 .sorted()
-                .limit(Math.max(0, site.all().size() - spare - 1))
+                .limit(Math.max(0, site.all().size() - spare - fewerHosts))
                 .sum();
         Holdings stated = design.values().stated();
-        return !site.bought().isEmpty()
-                && cores > 0
+        return cores > 0
                 && stated.get(ScenarioField.VCPUS)
-                        .filter(vcpus -> (double) stated.grown(vcpus) > cores * context.vcpusPerCore())
+                        .filter(vcpus -> (double) stated.grown(vcpus) > cores * vcpusPerCore)
                         .isPresent();
     }
 }

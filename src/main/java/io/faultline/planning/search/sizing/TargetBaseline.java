@@ -200,8 +200,9 @@ public record TargetBaseline(Scenario owned, boolean newSecondSite, boolean only
 
     private static Scenario withoutSecondHosts(Scenario scenario) {
         Holdings have = scenario.have();
-        boolean siteExists =
-                have.secondSite() == Told.YES || have.has(SECOND_SITE_HOSTS) || have.stretched() == Told.YES;
+        boolean siteExists = have.secondSite() == Told.YES
+                || have.has(SECOND_SITE_HOSTS)
+                || (have.stretched() == Told.YES && have.secondSite() != Told.NO);
         if (scenario.actual().layout().hasRecoveryHosts()) {
             have = have.without(SECOND_SITE_STORAGE); // it belongs to the imported cluster
         }

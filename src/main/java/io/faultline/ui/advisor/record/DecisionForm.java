@@ -1,7 +1,9 @@
 package io.faultline.ui.advisor.record;
 
+import com.vaadin.flow.component.HasValue;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeLabel;
+import com.vaadin.flow.component.page.WebStorage;
 import com.vaadin.flow.component.textfield.TextField;
 import com.vaadin.flow.data.value.ValueChangeMode;
 import io.faultline.planning.report.DecisionNotes;
@@ -53,6 +55,21 @@ public final class DecisionForm extends Div {
         var label = new NativeLabel(title);
         label.setFor(field);
         return Pieces.div("lines", label, field);
+    }
+
+    /// Keeps the entries in the browser tab, so that they survive a reload and a restart of the server.
+    public void keepDraft(String key) {
+        List<HasValue<?, String>> fields = List.of(why, dissent, by, review);
+        for (HasValue<?, String> field : fields) {
+            String item = "faultline.decision." + key + "." + fields.indexOf(field);
+            field.addValueChangeListener(
+                    change -> WebStorage.setItem(WebStorage.Storage.SESSION_STORAGE, item, change.getValue()));
+            WebStorage.getItem(WebStorage.Storage.SESSION_STORAGE, item, kept -> {
+                if (kept != null) {
+                    field.setValue(kept);
+                }
+            });
+        }
     }
 
     /// Says in the empty Objections field that the record takes objections from the positions too.

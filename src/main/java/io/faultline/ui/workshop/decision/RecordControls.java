@@ -40,6 +40,10 @@ final class RecordControls extends Div {
         this.state = state;
         form = new DecisionForm(previousNotes(state), 2_000, _ -> {});
         form.mentionPositions();
+        state.workshop()
+                .filter(_ -> state.canEdit())
+                .ifPresent(workshop -> form.keepDraft(
+                        workshop.id() + "." + workshop.decisions().size()));
         addClassNames("flow-row", "record-controls");
         var note = Pieces.span("dim", "");
         note.getElement().setAttribute("role", "status");

@@ -25,11 +25,15 @@ import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.search.sizing.StorageChainBuilder;
 import io.faultline.testing.SharedAssessments;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 @Tag("long")
@@ -202,6 +206,30 @@ class PurchaseAdviceTest {
                 .isNotIn(VerdictConditions.of(designs.getFirst()).texts());
         assertThat(ComparedDesigns.distinguishingCondition(stretch, List.of(stretch)))
                 .isEmpty();
+    }
+
+    /// A reader who enters the printed ratio in the policy must get the same hosts.
+    @ParameterizedTest
+    @ValueSource(ints = {260, 354, 500, 700})
+    void thePrintedRatioIsTheOneForWhichTheHostsAreSized(int vcpus) {
+        String scenario =
+                HOST + "have: {vmCount: 70, vcpus: " + vcpus + ", vmMemory: 600GB, vmStorage: 9TB}\ntarget: replace\n";
+        DesignResult design = typed(scenario).designs().getFirst();
+        String ratio = design.conditions().stream()
+                .map(condition -> Pattern.compile("sized at ([\\d.]+) vCPUs").matcher(condition.text()))
+                .filter(Matcher::find)
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+
+        assertThat(cores(typed(scenario + "policy: {vcpusPerCore: " + ratio + "}")
+                        .designs()
+                        .getFirst()))
+                .isEqualTo(cores(design));
+    }
+
+    private static List<Integer> cores(DesignResult design) {
+        return design.design().hosts().stream().map(DesignHost::cores).toList();
     }
 
     private static String questions(AssessmentSummary summary) {
