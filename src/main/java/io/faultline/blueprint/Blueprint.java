@@ -41,13 +41,6 @@ public record Blueprint(
         return Yaml.readLarge(file, text, List.of(), Blueprint::of);
     }
 
-    /// A text with some places set anew.
-    ///
-    /// @throws io.faultline.source.ProblemException with all that is wrong, each with its line
-    public static Blueprint read(String file, String text, List<Replacement> replaced) {
-        return read(file, text, replaced, RulesLevel.V5);
-    }
-
     /// Reads the blueprint of a lab, script or sandbox, whose level applies unless the text has its own `rules`.
     public static Blueprint read(String file, String text, List<Replacement> replaced, RulesLevel inherited) {
         return Yaml.readLarge(file, text, replaced, root -> of(root, List.of(), inherited));

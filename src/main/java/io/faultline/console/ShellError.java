@@ -55,10 +55,6 @@ public record ShellError(
         this(kind, code, reason, text, maybe, where, "");
     }
 
-    public ShellError with(SortedMap<String, Number> told) {
-        return new ShellError(kind, code, reason, text, maybe, where, name, told, givenCategory, parts);
-    }
-
     /// Returns the error that reports a refusal.
     public static ShellError of(Kind kind, Refusal refusal, String maybe, Where where) {
         return new ShellError(

@@ -374,10 +374,4 @@ public final class Variables {
                 .map(Map.Entry::getKey)
                 .toList();
     }
-
-    public boolean isEmpty() {
-        return scope.functions().isEmpty()
-                && defaults.isEmpty()
-                && scope.all().keySet().stream().allMatch(ITEM::equals);
-    }
 }

@@ -91,13 +91,6 @@ public record Sheet(
                 health);
     }
 
-    /// Returns the sheet with other texts in its verdicts. Their states and points must be the same.
-    public Sheet withVerdicts(List<Verdict> reworded) {
-        return new Sheet(
-                reworded, guards, hints, answers, open, done, hinting, passable, skipped, handedIn, score, passing,
-                health);
-    }
-
     private static Score rescore(Score score, List<Verdict> verdicts) {
         int earned = verdicts.stream().mapToInt(Verdict::points).sum() - score.penalty();
         return new Score(

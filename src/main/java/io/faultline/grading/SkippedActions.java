@@ -27,10 +27,6 @@ final class SkippedActions {
         return history;
     }
 
-    boolean isWatching(Monitor monitor) {
-        return open.contains(monitor);
-    }
-
     boolean isOver() {
         return open.isEmpty();
     }

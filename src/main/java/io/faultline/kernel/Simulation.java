@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Runs a [Model] through virtual time. One writer, no threads: whoever holds a simulation calls it from one thread.
 ///
@@ -111,11 +110,6 @@ public final class Simulation<S, C, E, T> {
 
     public List<Flow> flows() {
         return step.flows.all();
-    }
-
-    public @Nullable Flow flow(long id) {
-        ActiveFlow flow = step.flows.find(id);
-        return flow == null ? null : flow.toFlow();
     }
 
     public Snapshot<S> snapshot() {

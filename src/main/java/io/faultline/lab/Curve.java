@@ -44,13 +44,4 @@ public record Curve(List<Corner> corners) {
     public int points(double figure, int of) {
         return (int) Math.round(share(figure) * of);
     }
-
-    /// The largest figure that still earns everything.
-    public double full() {
-        return corners.stream()
-                .filter(corner -> corner.share() >= 1)
-                .mapToDouble(Corner::figure)
-                .max()
-                .orElse(corners.getFirst().figure());
-    }
 }

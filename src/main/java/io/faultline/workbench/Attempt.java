@@ -1,6 +1,5 @@
 package io.faultline.workbench;
 
-import io.faultline.account.person.PersonId;
 import io.faultline.console.ConsoleOptions;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.AcceptanceReport;
@@ -95,10 +94,6 @@ public final class Attempt {
 
     public AttemptId id() {
         return opening.id();
-    }
-
-    public PersonId owner() {
-        return opening.owner();
     }
 
     public Task task() {

@@ -69,6 +69,11 @@ final class FinalExamClass {
                 AssignmentKind.PRACTICE));
     }
 
+    BigDecimal points(Assignment assignment) {
+        room.atTheDesk();
+        return room.gradebook.rows(assignment.id()).getFirst().points().orElseThrow();
+    }
+
     /// Returns the drawn lab of an attempt, with its secrets.
     Play playOf(AttemptId id) {
         Opening opening =

@@ -3,13 +3,9 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.course.assignments.Assignment;
-import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.grades.GradeCell;
-import io.faultline.course.incidents.IncidentStatus;
-import io.faultline.course.incidents.Incidents;
 import io.faultline.course.results.OutcomeCounts;
 import io.faultline.course.results.TaskResult;
-import io.faultline.fabric.state.FabricState;
 import io.faultline.grading.HintBought;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
@@ -33,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PracticeAssignmentTest {
 
     private static final String LAB = "migrate-between-processor-generations";
-    private static final String INCIDENT = "incidents-unit-live-migration";
 
     private final FinalExamClass course = new FinalExamClass();
     private final ExamClass school = course.school;
@@ -50,7 +45,7 @@ class PracticeAssignmentTest {
         assertThat(school.workbench.enter(first.id()).disclosure().showsAnswers())
                 .isTrue();
         assertThat(school.grade(lab).standing().earned()).isPositive();
-        assertThat(points(lab)).isZero();
+        assertThat(course.points(lab)).isZero();
         assertThat(cell(lab)).isEqualTo(GradeCell.of(GradeCell.Status.IN_PROGRESS));
         assertThat(room.get(ReleasedGrades.class).findByClass(room.theClass().id()))
                 .allMatch(sent -> sent.points().isEmpty() && !sent.missing());
@@ -59,7 +54,7 @@ class PracticeAssignmentTest {
         course.solve(second, _ -> true);
         room.bench.handIn(second.id());
         assertThat(school.grade(lab).standing().earned()).isBetween(60, 99);
-        assertThat(points(lab)).isEqualByComparingTo("100");
+        assertThat(course.points(lab)).isEqualByComparingTo("100");
     }
 
     @Test
@@ -77,85 +72,6 @@ class PracticeAssignmentTest {
     private GradeCell cell(Assignment assignment) {
         room.atTheDesk();
         return room.gradebook.learnerGrades(assignment.id()).getFirst().cell();
-    }
-
-    @Test
-    void anIncidentHasUndoAsPracticeButNotAsGradedWork() {
-        Attempt practice = school.start(course.assignPractice(INCIDENT, Mode.CHALLENGE), school.zoe);
-        Attempt graded = school.start(
-                IncidentClass.assign(room, "incidents-unit-quorum", Mode.CHALLENGE, SeedKind.PER_LEARNER), school.zoe);
-
-        assertThat(school.workbench.hasUndo(practice.id())).isTrue();
-        assertThat(school.workbench.hasUndo(graded.id())).isFalse();
-    }
-
-    @Test
-    void aCauseWhoseSolutionWasShownIsNotSolvedUnaidedAndResultsCountsTheFirstAttempt() {
-        Assignment incident = course.assignPractice(INCIDENT, Mode.CHALLENGE);
-        for (int cause = 0; cause < 2; cause++) {
-            room.bench.handIn(school.start(incident, school.zoe).id());
-            school.pass(1);
-        }
-        Attempt third = school.start(incident, school.zoe);
-        course.solve(third, _ -> true);
-        room.bench.handIn(third.id());
-
-        assertThat(room.get(Incidents.class).find(third.id()).orElseThrow().status())
-                .isEqualTo(IncidentStatus.REPEATED);
-        assertThat(points(incident)).isEqualByComparingTo("100");
-        assertThat(room.get(ClassResults.class).byTechnology(room.theClass().id()))
-                .singleElement()
-                .satisfies(technology ->
-                        assertThat(technology.counts().wrongShare()).isOne());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 0, false", "4, 0, false", "4, 2, false", "0, 0, true", "2, 0, true"})
-    void anIncidentIsDoneExactlyWhenItIsSolved(int hints, int wrongGuesses, boolean outage) {
-        Assignment incident = course.assignPractice(INCIDENT, Mode.CHALLENGE);
-        Attempt attempt = school.start(incident, school.zoe);
-        for (int hint = 1; hint <= hints; hint++) {
-            room.bench.hint(attempt.id(), "incident", hint);
-        }
-        FabricState state = attempt.initialState().orElseThrow();
-        state.hosts().stream()
-                .limit(wrongGuesses)
-                .forEach(host -> school.enter(
-                        attempt, "Repair-Fault -PowerLoss " + host.id().name()));
-        course.solve(attempt, _ -> true);
-        if (outage) {
-            state.hosts()
-                    .forEach(host -> room.bench.play(
-                            attempt.id(),
-                            List.of(
-                                    "$vms = Get-VM -ComputerName " + host.id().name()
-                                            + " | Where-Object State -eq Running",
-                                    "$vms | Stop-VM -TurnOff -Force",
-                                    "$vms | Start-VM")));
-        }
-        room.bench.handIn(attempt.id());
-
-        assertThat(school.grade(incident).standing().penalty())
-                .isEqualTo(10 * hints + 20 * wrongGuesses + (outage ? 20 : 0));
-        assertThat(room.get(Incidents.class).find(attempt.id()).orElseThrow().status())
-                .isEqualTo(
-                        outage
-                                ? IncidentStatus.REPAIRED_WITH_HARM
-                                : hints > 0 ? IncidentStatus.AIDED : IncidentStatus.UNAIDED);
-        assertThat(points(incident)).isEqualByComparingTo(outage ? "0" : "100");
-    }
-
-    @Test
-    void anotherCauseIsStillSolvedUnaided() {
-        Assignment incident = course.assignPractice(INCIDENT, Mode.CHALLENGE);
-        room.bench.handIn(school.start(incident, school.zoe).id());
-        school.pass(1);
-        Attempt second = school.start(incident, school.zoe);
-        course.solve(second, _ -> true);
-        room.bench.handIn(second.id());
-
-        assertThat(room.get(Incidents.class).find(second.id()).orElseThrow().status())
-                .isEqualTo(IncidentStatus.UNAIDED);
     }
 
     /// The first task has blanks for the VM and the node.
@@ -213,10 +129,5 @@ class PracticeAssignmentTest {
                 .filteredOn(task -> task.check().equals("to-older-tried"))
                 .extracting(TaskResult::counts)
                 .containsExactly(new OutcomeCounts(0, 1, 0, 0, 0));
-    }
-
-    private BigDecimal points(Assignment assignment) {
-        room.atTheDesk();
-        return room.gradebook.rows(assignment.id()).getFirst().points().orElseThrow();
     }
 }

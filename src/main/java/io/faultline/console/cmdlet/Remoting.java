@@ -71,10 +71,6 @@ public final class Remoting {
         return new ShellError(ShellError.Kind.CLUSTER, code, code, text, "", call.where(), computer);
     }
 
-    private static ShellError error(Call call, HostId host, String code, String text) {
-        return new ShellError(ShellError.Kind.CLUSTER, code, code, text, "", call.where(), host.name());
-    }
-
     /// Returns the error for a running cluster of which no member can be reached.
     static ShellError clusterOutOfReach(Call call, String cluster) {
         return new ShellError(

@@ -23,10 +23,6 @@ public record Routine(
         parameters = List.copyOf(parameters);
     }
 
-    static Routine of(Block body) {
-        return new Routine(List.of(), null, null, body, "");
-    }
-
     public Stream<Block> blocks() {
         return Stream.of(begin, process, end).flatMap(Stream::ofNullable);
     }

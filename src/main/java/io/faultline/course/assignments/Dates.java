@@ -64,10 +64,6 @@ public record Dates(Instant opensAt, Optional<Instant> dueAt, Optional<Instant> 
         return dueAt.or(() -> closesAt);
     }
 
-    public boolean isOpen(Instant now) {
-        return !now.isBefore(opensAt) && !isClosed(now);
-    }
-
     public boolean isClosed(Instant now) {
         return closesAt.filter(close -> !now.isBefore(close)).isPresent();
     }

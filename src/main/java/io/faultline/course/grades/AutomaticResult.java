@@ -42,10 +42,6 @@ public record AutomaticResult(
         return checks.stream().filter(result -> result.check().equals(id)).findFirst();
     }
 
-    int possible() {
-        return checks.stream().mapToInt(CheckResult::possible).sum();
-    }
-
     private static List<Deduction> deductions(Lab lab, Sheet sheet) {
         var lost = new ArrayList<Deduction>();
         sheet.guards().stream()

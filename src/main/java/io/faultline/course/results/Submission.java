@@ -3,7 +3,6 @@ package io.faultline.course.results;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeSheet;
 import io.faultline.kernel.SimTime;
-import io.faultline.workbench.model.AttemptId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,10 +33,6 @@ record Submission(
 
     /// The journal position and time of an answer or a skip.
     record Response(long sequence, SimTime at) {}
-
-    AttemptId id() {
-        return grade.attempt().id();
-    }
 
     GradeSheet sheet() {
         return grade.sheet();

@@ -79,14 +79,6 @@ public final class LabLibrary {
                                 .maybe("Check the path of the labs folder.")));
     }
 
-    /// A single lab from its own folder, catalogue or not.
-    ///
-    /// @throws ProblemException with everything that is wrong with it
-    public static Lab load(Path lab) {
-        Path full = lab.toAbsolutePath().normalize();
-        return LabReader.read(LabFolder.on(lab), String.valueOf(full.getFileName()));
-    }
-
     /// A lab as it once was, from the files that were kept of it.
     ///
     /// @throws ProblemException when this program cannot read it any more

@@ -55,7 +55,8 @@ public record GroupFigure(long amount, Basis basis) {
     }
 
     /// Adds up the selected groups. All shares of a total together are exact.
-    static Total total(List<VmGroup> groups, Predicate<VmGroup> selected, Function<GroupWorkload, GroupFigure> figure) {
+    public static Total total(
+            List<VmGroup> groups, Predicate<VmGroup> selected, Function<GroupWorkload, GroupFigure> figure) {
         long exact = 0;
         long ownShares = 0;
         long otherShares = 0;

@@ -3,7 +3,6 @@ package io.faultline.planning.design;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.LARGEST_DISK;
 import static io.faultline.advisor.ScenarioField.RESILIENCY_PERIOD;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
@@ -21,6 +20,7 @@ import io.faultline.fabric.cluster.ClusterSettings;
 import io.faultline.planning.design.host.HostNames;
 import io.faultline.planning.design.replication.ReplicationPlan;
 import io.faultline.planning.design.workload.GroupWorkload;
+import io.faultline.planning.design.workload.WorkloadTotals;
 import io.faultline.quorum.QuorumPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -141,21 +140,8 @@ public record InfrastructureDesign(
         return groups.stream().anyMatch(group -> group.replicaTarget() != ReplicaTarget.NONE);
     }
 
-    /// Adds up one figure of some groups.
-    public GroupFigure.Total total(Function<GroupWorkload, GroupFigure> figure, Predicate<VmGroup> selected) {
-        return GroupFigure.total(groups, selected, figure);
-    }
-
-    public GroupFigure.Total memory(Predicate<VmGroup> selected) {
-        return total(GroupWorkload::memory, selected);
-    }
-
-    /// Returns the average write rate of some groups; 0 if it is not known. That of all VMs bounds an unknown share.
-    public long averageWrites(Predicate<VmGroup> selected) {
-        GroupFigure.Total own = total(GroupWorkload::averageWrites, selected);
-        return own.complete()
-                ? own.amount()
-                : values.bounds(ScenarioField.AVERAGE_WRITES).figure();
+    public WorkloadTotals totals() {
+        return new WorkloadTotals(this);
     }
 
     /// Returns the design with the estimates for which it is sized, if it has whole shares in their place.
@@ -178,36 +164,6 @@ public record InfrastructureDesign(
         return other.withReplication(ReplicationPlan.of(other, replication.longerFrequencies(), limits));
     }
 
-    /// Returns the peak write rate of some groups. An unknown peak is at least the sum of the measured averages.
-    public GroupFigure.Total writes(Predicate<VmGroup> selected) {
-        GroupFigure.Total peak = total(GroupWorkload::peakWrites, selected);
-        if (peak.complete() || !hasActualVms()) {
-            return peak;
-        }
-        long averages = vms.stream()
-                .filter(vm -> vm.settings().averageWrites() > 0 && selected.test(group(vm)))
-                .mapToLong(vm -> vm.settings().averageWrites())
-                .sum();
-        return new GroupFigure.Total(Math.max(peak.amount(), averages), false);
-    }
-
-    /// Returns the lower bound of the peak write rate of some groups, which is their average if the peak is unknown.
-    public long leastWrites(Predicate<VmGroup> selected) {
-        GroupFigure.Total peak = writes(selected);
-        return peak.complete()
-                ? peak.amount()
-                : Math.max(
-                        peak.amount(),
-                        total(GroupWorkload::averageWrites, selected).amount());
-    }
-
-    /// Returns the lower bound of the disk size of some groups. The largest disk bounds only all VMs together.
-    public long leastDiskBytes(Predicate<VmGroup> selected) {
-        return groups.stream().allMatch(selected)
-                ? values.bounds(VM_STORAGE).least()
-                : total(GroupWorkload::disks, selected).amount();
-    }
-
     /// Returns the least bytes of disks and replicas on the fullest host, including growth; 0 unless a stated number of
     /// hosts replicate between their local disks.
     public long localBytesPerHost() {
@@ -216,8 +172,8 @@ public record InfrastructureDesign(
                 || !values.isStated(HOSTS)) {
             return 0;
         }
-        long total =
-                leastDiskBytes(_ -> true) + leastDiskBytes(group -> group.replicaTarget() == ReplicaTarget.LOCAL_HOST);
+        long total = totals().leastDiskBytes(_ -> true)
+                + totals().leastDiskBytes(group -> group.replicaTarget() == ReplicaTarget.LOCAL_HOST);
         long share = Math.ceilDiv(total, Math.max(2, topology.primaryHosts()));
         return values.stated().grown(Math.max(share, values.bounds(LARGEST_DISK).least()));
     }

@@ -88,7 +88,7 @@ public record PlanningValues(InfrastructureDesign design, ProductLimits limits) 
                 : Math.max(
                         planned,
                         Math.max(
-                                design.leastWrites(selected),
+                                design.totals().leastWrites(selected),
                                 design.values().bounds(WRITES).least()));
     }
 
@@ -109,7 +109,7 @@ public record PlanningValues(InfrastructureDesign design, ProductLimits limits) 
                 design.values().bounds(LARGEST_DISK).most());
         return count == 0 || design.values().isStated(VM_STORAGE)
                 ? 0
-                : (count - 1) * usual + Math.max(usual, design.leastDiskBytes(selected));
+                : (count - 1) * usual + Math.max(usual, design.totals().leastDiskBytes(selected));
     }
 
     /// Divides two figures; 0 if either is missing.

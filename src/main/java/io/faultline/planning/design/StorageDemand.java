@@ -26,7 +26,7 @@ public record StorageDemand(InfrastructureDesign design) {
     public long diskBytes(Predicate<VmGroup> selected) {
         return design.values().isStated(VM_STORAGE) && design.groups().stream().allMatch(selected)
                 ? design.get(VM_STORAGE)
-                : design.total(GroupWorkload::disks, selected).figure();
+                : design.totals().total(GroupWorkload::disks, selected).figure();
     }
 
     /// Returns the part of [#diskBytes] that is replicated. VMs that are off are copied only with a whole volume.
@@ -42,8 +42,8 @@ public record StorageDemand(InfrastructureDesign design) {
 
     /// Returns the sustained write rate of some groups: their average, or their peak if no average is known.
     public GroupFigure.Total sustainedWrites(Predicate<VmGroup> selected) {
-        GroupFigure.Total peak = design.writes(selected);
-        long average = design.averageWrites(selected);
+        GroupFigure.Total peak = design.totals().writes(selected);
+        long average = design.totals().averageWrites(selected);
         return average == 0
                         || (peak.complete()
                                 && peak.amount() < average

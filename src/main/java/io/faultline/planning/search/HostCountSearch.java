@@ -179,7 +179,7 @@ final class HostCountSearch {
         if (base.values.isNo(enough)
                 && values.isYes(enough)
                 && base.values.isStated(primary ? HOST_MEMORY : SECOND_SITE_HOST_MEMORY)
-                && base.design.memory(_ -> true).complete()) {
+                && base.design.totals().memory(_ -> true).complete()) {
             hosts = hosts.and(enough, true);
         }
 

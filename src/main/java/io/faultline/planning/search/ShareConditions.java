@@ -97,7 +97,7 @@ final class ShareConditions {
     private static Stream<String> describe(
             SharedResource resource, InfrastructureDesign design, Predicate<VmGroup> groups) {
         BiFunction<Function<GroupWorkload, GroupFigure>, LongFunction<String>, Stream<String>> text =
-                (figure, format) -> Stream.of(design.total(figure, groups))
+                (figure, format) -> Stream.of(design.totals().total(figure, groups))
                         .filter(GroupFigure.Total::complete)
                         .map(total -> format.apply(total.amount()));
         return switch (resource) {

@@ -111,16 +111,6 @@ public final class Proof {
         return fabric;
     }
 
-    /// Returns the number of runs in all.
-    public int size() {
-        return done.size() + open.size();
-    }
-
-    /// Returns the number of finished runs.
-    public int done() {
-        return done.size();
-    }
-
     public boolean isFinished(Need need) {
         return firstOpen(need).isEmpty();
     }

@@ -46,7 +46,7 @@ public final class SimulationCoverage {
             return Optional.of("The design has nothing to simulate for this requirement.");
         }
         if (design.hasActualVms()
-                && !design.memory(_ -> true).complete()
+                && !design.totals().memory(_ -> true).complete()
                 && verdict.questions().stream().anyMatch(question -> question.piece() == Piece.MEMORY)) {
             return Optional.of("The result would depend on the memory of VMs, which the inventory lacks.");
         }

@@ -13,11 +13,6 @@ public final class DatePicture extends Div {
     /// From its beginning, a part has its words above it: there the word of now stands higher.
     private static final double ROOM_OF_WORDS = 0.2;
 
-    public DatePicture(DateLine line) {
-        this();
-        show(line);
-    }
-
     public DatePicture() {
         addClassName("date-line");
         getElement().setAttribute("role", "img");

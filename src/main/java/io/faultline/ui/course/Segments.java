@@ -32,11 +32,4 @@ public final class Segments<K> extends Div {
         buttons.forEach(
                 (way, button) -> button.getElement().setAttribute("aria-pressed", String.valueOf(way.equals(chosen))));
     }
-
-    public void say(K way, String words) {
-        var button = buttons.get(way);
-        if (button != null) {
-            button.setText(words);
-        }
-    }
 }

@@ -27,11 +27,6 @@ public final class FormFields {
         return string(key, label, Control.MULTI_LINE);
     }
 
-    /// Creates a text field that masks its characters.
-    public static FieldSpec<String> secret(String key, String label) {
-        return string(key, label, Control.SECRET);
-    }
-
     /// Creates a field for a whole number from `min` to `max`, inclusive.
     public static FieldSpec<Integer> integer(String key, String label, int min, int max) {
         return integer(key, label, min, max, "");

@@ -13,9 +13,7 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
 import io.faultline.authoring.SolutionRecordings;
 import io.faultline.kernel.SimTime;
-import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
-import io.faultline.lab.reader.TaughtCommand;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.workshop.RunbookRehearsals;
 import io.faultline.planning.workshop.WorkshopSandboxes;
@@ -48,7 +46,6 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.RestrictedException;
-import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
@@ -194,12 +191,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         Attempt attempt = bench.attempt();
         Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
         retries.ifPresent(bench::offerRetries);
-        attempt.lab()
-                .filter(lab -> lab.hasFabric() && !labs.course().isEmpty())
-                .filter(_ -> attempt.mode() != Mode.EXAM
-                        || workbench.restrictions().references().isEmpty())
-                .map(Lab::id)
-                .ifPresent(id -> bench.offerCommands(() -> taughtCommands(id, attempt.mode())));
+        new CommandsSoFarOffer(workbench, labs).addTo(bench);
         if (bench.hasClock() && workbench.hasUndo(attempt.id())) {
             undo = new UndoButton(
                     workbench, attempt, next -> replaceWith(ui, next).ifPresent(UndoButton::focus));
@@ -373,20 +365,5 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     @Override
     public String getPageTitle() {
         return title + " · Faultline";
-    }
-
-    /// Leaves out the commands of labs that an exam withholds.
-    private List<TaughtCommand> taughtCommands(String id, Mode mode) {
-        Restrictions restrictions = workbench.restrictions();
-        return TaughtCommand.of(
-                labs.course().unitsUpTo(id).stream()
-                        .filter(unit -> unit.lab().stream()
-                                .allMatch(lab -> lab.equals(id)
-                                        ? mode != Mode.EXAM
-                                        : restrictions
-                                                .ofPractice(new Task.OfLab(lab))
-                                                .isEmpty()))
-                        .toList(),
-                labs::lab);
     }
 }

@@ -91,10 +91,6 @@ public abstract class WhatIfPage<A extends WhatIfAnswer> extends Div {
         return result;
     }
 
-    protected final WhatIfHost host() {
-        return host;
-    }
-
     protected final void edit(UnaryOperator<WhatIfValues> change) {
         host.setValues(change.apply(host.values()));
     }

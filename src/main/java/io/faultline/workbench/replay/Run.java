@@ -173,13 +173,6 @@ public final class Run {
         return seen > before;
     }
 
-    /// Gives a command now. When our own code breaks, the simulation is as it was before.
-    ///
-    /// @return what happened at once
-    public List<Recorded<Event>> submit(Command command, String text) {
-        return submit(command, text, "");
-    }
-
     /// Gives a command now, and remembers what the learner typed for it.
     public List<Recorded<Event>> submit(Command command, String text, String typed) {
         commands.add(new CommandLine(stage.submit(command), now(), text, false, typed));
@@ -313,11 +306,6 @@ public final class Run {
         return stage.flows();
     }
 
-    /// The events that are still in memory, oldest first.
-    List<Recorded<Event>> past() {
-        return stage.past();
-    }
-
     public UserOutages outages() {
         return outages;
     }
@@ -328,10 +316,6 @@ public final class Run {
 
     public Optional<Sheet> sheet() {
         return stage.grader().map(Grader::sheet);
-    }
-
-    Snapshots snapshots() {
-        return snapshots;
     }
 
     public Snapshot<FabricState> keepSnapshot() {

@@ -1,26 +1,9 @@
 package io.faultline.planning.search;
 
-import static io.faultline.advisor.ScenarioField.BACKUP_LINK;
-import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
-import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
-import static io.faultline.advisor.ScenarioField.CONCURRENT_VM_STARTS;
-import static io.faultline.advisor.ScenarioField.HOST_CORES;
-import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.RESTORE_RATE;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_CORES;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
-import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
-import static io.faultline.advisor.ScenarioField.TO_AZURE;
 import static io.faultline.planning.search.Assessments.ASSESSOR;
 import static io.faultline.planning.search.Assessments.changes;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.advisor.Answer;
-import io.faultline.advisor.Demand;
-import io.faultline.advisor.Holdings;
-import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
@@ -36,31 +19,13 @@ import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.RecoveryEstimate.Phase;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongUnaryOperator;
-import java.util.function.UnaryOperator;
 
 /// Checks what must hold for the calculated verdicts of every scenario.
 public final class VerdictProperties {
-
-    private static final List<ScenarioField<Long>> CAPACITIES = List.of(
-            HOST_MEMORY,
-            SECOND_SITE_HOST_MEMORY,
-            BETWEEN_SITES,
-            TO_AZURE,
-            STORAGE_NETWORK,
-            CAPACITY_DRIVE_SIZE,
-            SECOND_SITE_STORAGE,
-            BACKUP_LINK,
-            RESTORE_RATE);
-    private static final List<ScenarioField<Integer>> COUNTS =
-            List.of(HOST_CORES, SECOND_SITE_HOST_CORES, CAPACITY_DRIVES, CONCURRENT_VM_STARTS);
 
     /// Hosts and pools can also be too large for their Windows Server version.
     private static final List<String> MAXIMUM_SIZES = List.of("DPL-016", "DPR-007", "DPR-008", "PO-006", "PO-007");
@@ -121,11 +86,12 @@ public final class VerdictProperties {
                 .evaluate(design.values().given(), scenario, design.architecture())
                 .results();
         List<RequirementResult> built = judge.apply(design.scenario());
-        Map<String, Scenario> looser = variants(design.scenario(), amount -> amount * 2);
-        variants(design.scenario(), amount -> Math.ceilDiv(amount, 2)).forEach((name, stricter) -> {
-            compare(context + "less " + name, built, judge.apply(stricter));
-            compare(context + "more " + name, judge.apply(looser.getOrDefault(name, stricter)), built);
-        });
+        Map<String, Scenario> looser = CapacityVariants.of(design.scenario(), amount -> amount * 2);
+        CapacityVariants.of(design.scenario(), amount -> Math.ceilDiv(amount, 2))
+                .forEach((name, stricter) -> {
+                    compare(context + "less " + name, built, judge.apply(stricter));
+                    compare(context + "more " + name, judge.apply(looser.getOrDefault(name, stricter)), built);
+                });
     }
 
     private void compare(String context, List<RequirementResult> more, List<RequirementResult> less) {
@@ -152,25 +118,6 @@ public final class VerdictProperties {
                         .length(Phase.VM_START_QUEUE)
                         .compareTo(less.estimate().length(Phase.VM_START_QUEUE))
                 > 0;
-    }
-
-    private static Map<String, Scenario> variants(Scenario scenario, LongUnaryOperator scale) {
-        Map<String, Scenario> variants = new LinkedHashMap<>();
-        Holdings have = scenario.have();
-        CAPACITIES.forEach(field -> have.get(field)
-                .ifPresent(value ->
-                        variants.put(field.key(), scenario.withHoldings(have.with(field, scale.applyAsLong(value))))));
-        COUNTS.forEach(field -> have.get(field)
-                .ifPresent(value -> variants.put(
-                        field.key(), scenario.withHoldings(have.with(field, (int) scale.applyAsLong(value))))));
-        UnaryOperator<Answer<Duration>> scaled = target -> target.optional()
-                .map(time -> Answer.of(Duration.ofSeconds(scale.applyAsLong(time.toSeconds()))))
-                .orElse(target);
-        Map<Need, Demand> demands = new EnumMap<>(scenario.demands());
-        demands.replaceAll((need, demand) ->
-                new Demand(need, demand.wanted(), scaled.apply(demand.rpo()), scaled.apply(demand.rto())));
-        variants.put("time for the targets", scenario.withDemands(demands));
-        return variants;
     }
 
     private void checkStillOffered(String context, Scenario scenario, DesignResult design) {

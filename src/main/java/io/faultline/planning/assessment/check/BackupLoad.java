@@ -37,7 +37,7 @@ public final class BackupLoad {
         long rate = Math.min(writes.amount(), fullBackupRate);
         String basis = rate < writes.amount()
                 ? "a full backup at a rate"
-                : writes.equals(context.design.writes(sent)) ? "peak writes" : "average writes";
+                : writes.equals(context.design.totals().writes(sent)) ? "peak writes" : "average writes";
         long link = context.stated(onWan ? BETWEEN_SITES : BACKUP_LINK);
         long plannedRate =
                 writes.complete() ? rate : Math.clamp(context.planning.sustainedWrites(sent), rate, fullBackupRate);

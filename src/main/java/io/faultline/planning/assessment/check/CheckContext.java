@@ -144,16 +144,19 @@ public final class CheckContext {
 
     /// Returns the number of VMs in some groups as far as it is known.
     public int statedVms(Predicate<VmGroup> selected) {
-        return (int) design.total(GroupWorkload::count, selected).amount();
+        return (int) design.totals().total(GroupWorkload::count, selected).amount();
     }
 
     /// Returns the vCPUs of some groups after growth; 0 if they are not known.
     public long grownVcpus(Predicate<VmGroup> selected) {
-        return grown(design.total(GroupWorkload::vcpus, selected).figure());
+        return grown(design.totals().total(GroupWorkload::vcpus, selected).figure());
     }
 
     /// Returns the physical cores that some groups keep busy after growth; 0 if they are not known.
     public double grownBusyCores(Predicate<VmGroup> selected) {
-        return (double) grown(design.total(GroupWorkload::busyCores, selected).figure()) / 100;
+        return (double) grown(design.totals()
+                        .total(GroupWorkload::busyCores, selected)
+                        .figure())
+                / 100;
     }
 }

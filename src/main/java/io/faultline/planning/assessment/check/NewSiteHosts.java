@@ -115,10 +115,10 @@ public record NewSiteHosts(CheckContext context) {
     }
 
     private long neededMemory() {
-        return (long) Math.ceil(
-                (double) context.grown(context.design.memory(this::isRecovered).amount())
-                        * 100
-                        / (100 - context.policy().newHardwareHeadroomPercent()));
+        return (long) Math.ceil((double) context.grown(
+                        context.design.totals().memory(this::isRecovered).amount())
+                * 100
+                / (100 - context.policy().newHardwareHeadroomPercent()));
     }
 
     private double neededCores() {

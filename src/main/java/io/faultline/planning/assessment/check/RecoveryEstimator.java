@@ -53,6 +53,7 @@ public final class RecoveryEstimator {
             ReplicationLink.to(target, context.design, context.limits).ifPresent(link -> links.put(target, link));
         }
         replicatedWrites = context.design
+                .totals()
                 .writes(group -> group.replicaTarget() != ReplicaTarget.NONE)
                 .amount();
     }

@@ -71,7 +71,7 @@ public record ReplicationLink(
             minimum = limits.get(ProductLimit.STORAGE_REPLICA_MINIMUM_LINK);
         }
         Predicate<VmGroup> sent = ReplicationTraffic.senders(target, design);
-        GroupFigure.Total writes = design.writes(sent);
+        GroupFigure.Total writes = design.totals().writes(sent);
         return Optional.of(new ReplicationLink(
                 field,
                 name,
@@ -79,7 +79,7 @@ public record ReplicationLink(
                 values.isStated(field) || (target == ReplicaTarget.AZURE_REGION && values.isStated(BETWEEN_SITES)),
                 writes,
                 minimum,
-                Math.max(minimum, LinkSizing.withHeadroom(design.leastWrites(sent), limits)),
+                Math.max(minimum, LinkSizing.withHeadroom(design.totals().leastWrites(sent), limits)),
                 design.replication().load(target).filter(load -> load.traffic().toleratesBacklog())));
     }
 

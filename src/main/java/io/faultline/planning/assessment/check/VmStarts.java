@@ -38,7 +38,7 @@ record VmStarts(int afterHostFailure, int afterSiteFailure) {
     }
 
     private static boolean isCounted(CheckContext context, Predicate<VmGroup> groups) {
-        return context.design.total(GroupWorkload::count, groups).complete();
+        return context.design.totals().total(GroupWorkload::count, groups).complete();
     }
 
     int vmsPerHost(Requirement requirement) {

@@ -55,7 +55,7 @@ final class BackupFigures {
 
     private RestoreHosts hosts() {
         GroupFigure.Total memory =
-                context.design.memory(group -> group.technologies().containsKey(Need.SITE_DISASTER));
+                context.design.totals().memory(group -> group.technologies().containsKey(Need.SITE_DISASTER));
         boolean possible = !context.values.isNo(SECOND_SITE) && !context.values.isNo(SECOND_SITE_CAPACITY);
         boolean sized = possible
                 && context.values.isStated(SECOND_SITE_HOSTS)

@@ -67,8 +67,8 @@ final class CpuFigures {
     private CpuCapacity capacity(RemainingHosts remaining) {
         long cores =
                 remaining.hosts().stream().allMatch(host -> cores(host) > 0) ? remaining.total(this::coresForVms) : 0;
-        GroupFigure.Total own = context.design.total(GroupWorkload::vcpus, remaining.groups());
-        GroupFigure.Total busy = context.design.total(GroupWorkload::busyCores, remaining.groups());
+        GroupFigure.Total own = context.design.totals().total(GroupWorkload::vcpus, remaining.groups());
+        GroupFigure.Total busy = context.design.totals().total(GroupWorkload::busyCores, remaining.groups());
         boolean stated = own.complete();
         List<ActualVm> residents = remaining.residents(context);
         stated &= residents.stream().allMatch(vm -> vm.settings().vcpus() > 0);
@@ -122,7 +122,7 @@ final class CpuFigures {
     }
 
     private long vcpus(Predicate<VmGroup> groups) {
-        GroupFigure.Total known = context.design.total(GroupWorkload::vcpus, groups);
+        GroupFigure.Total known = context.design.totals().total(GroupWorkload::vcpus, groups);
         return known.amount()
                 + (known.complete()
                         ? 0

@@ -46,11 +46,14 @@ final class MemoryFigures {
     }
 
     static MemoryCapacity withAllHostsUp(CheckContext context) {
-        return new MemoryFigures(context).capacity(RemainingHosts.allUp(context), context.design.memory(_ -> true));
+        return new MemoryFigures(context)
+                .capacity(RemainingHosts.allUp(context), context.design.totals().memory(_ -> true));
     }
 
     static MemoryCapacity withOneHostDown(CheckContext context) {
-        return new MemoryFigures(context).capacity(RemainingHosts.oneDown(context), context.design.memory(_ -> true));
+        return new MemoryFigures(context)
+                .capacity(
+                        RemainingHosts.oneDown(context), context.design.totals().memory(_ -> true));
     }
 
     private void calculate(DesignFigures figures) {
@@ -64,8 +67,8 @@ final class MemoryFigures {
             cases.add(new RemainingHosts(
                     CapacityCase.BESIDE_REPLICAS, "With one host drained", all.hosts(), 1, _ -> true, _ -> true));
         }
-        cases.forEach(remaining ->
-                figures.add(capacity(remaining, context.design.memory(remaining.groups())), remaining.scope()));
+        cases.forEach(remaining -> figures.add(
+                capacity(remaining, context.design.totals().memory(remaining.groups())), remaining.scope()));
         if (context.topology.stretched() && context.any(Requirement::needsSpareHost)) {
             Stream.of(true, false).forEach(primary -> figures.add(withinSite(primary), Requirement::needsSpareHost));
             if (!context.design.hasActualVms()) {
@@ -76,7 +79,7 @@ final class MemoryFigures {
                         1,
                         _ -> true,
                         Requirement::needsSpareHost);
-                figures.add(capacity(primary, context.design.memory(_ -> true)), primary.scope());
+                figures.add(capacity(primary, context.design.totals().memory(_ -> true)), primary.scope());
             }
         }
     }
@@ -85,7 +88,7 @@ final class MemoryFigures {
     /// are.
     private MemoryCapacity withinSite(boolean primary) {
         List<DesignHost> hosts = RemainingHosts.at(context, primary);
-        boolean complete = context.design.memory(_ -> true).complete();
+        boolean complete = context.design.totals().memory(_ -> true).complete();
         long all =
                 context.design.vms().stream().mapToLong(DesignVm::memoryBytes).sum();
         long used = !context.design.hasActualVms()
@@ -117,7 +120,7 @@ final class MemoryFigures {
                 .mapToLong(ActualVm::memoryBytes)
                 .sum();
         long secondInstances =
-                context.design.memory(remaining.duplicated(context)).amount();
+                context.design.totals().memory(remaining.duplicated(context)).amount();
         long required = context.grown(memory.amount() + secondInstances);
         long perHost = memory.complete() && !isSized(remaining) ? requiredPerHost(remaining, required) : 0;
         double margin = !memory.complete() && isSized(remaining) && !context.design.hasActualVms()
@@ -148,7 +151,7 @@ final class MemoryFigures {
                         || remaining.hosts().size() == remaining.down(),
                 memory.complete(),
                 context.design.hasActualVms()
-                        && !context.design.memory(_ -> true).complete(),
+                        && !context.design.totals().memory(_ -> true).complete(),
                 primary ? context.values.stated().spareMemoryForOneHost() : secondSiteSuffices(reserve),
                 perHost,
                 margin,
@@ -187,7 +190,8 @@ final class MemoryFigures {
             case SPARE_HOSTS_DOWN -> {
                 boolean reliable = remaining.down() == 1
                         ? listed || isSized(true)
-                        : isSized(remaining) && context.design.memory(_ -> true).complete();
+                        : isSized(remaining)
+                                && context.design.totals().memory(_ -> true).complete();
                 boolean allMove = context.topology.clustered()
                         || context.design.technologies().contains(Technology.LIVE_MIGRATION)
                         || context.policySpareHosts().isPresent();

@@ -70,7 +70,7 @@ final class MigrationFigures {
 
     private HostDrain drain() {
         boolean local = context.topology.storage() == StorageLayout.Kind.LOCAL_DISKS;
-        boolean memory = context.design.memory(_ -> true).complete();
+        boolean memory = context.design.totals().memory(_ -> true).complete();
         boolean disks = local && context.values.isStated(VM_STORAGE);
         long[] copied = new long[context.design.hosts().size()];
         for (DesignVm vm : context.design.vms()) {
@@ -103,7 +103,7 @@ final class MigrationFigures {
     }
 
     private long plannedDrainBytes(boolean withDisks) {
-        long disks = Math.max(context.design.leastDiskBytes(_ -> true), context.planning.diskBytes(_ -> true));
+        long disks = Math.max(context.design.totals().leastDiskBytes(_ -> true), context.planning.diskBytes(_ -> true));
         return (context.planning.memoryBytes(_ -> true) + (withDisks ? disks : 0))
                 / context.design.hostIndexes(DesignHost::runsProduction).size();
     }

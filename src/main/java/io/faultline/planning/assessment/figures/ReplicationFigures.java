@@ -100,7 +100,7 @@ final class ReplicationFigures {
         Predicate<VmGroup> sent = ReplicationTraffic.senders(target, context.design);
         boolean complete = link.writes().complete();
         long writeLimit = complete ? 0 : writeLimit(link, target);
-        long least = context.design.leastWrites(sent);
+        long least = context.design.totals().leastWrites(sent);
         double margin = 0;
         if (complete && !link.stated()) {
             margin = PlanningValues.ratio(plannedSpeed(link, target), link.forPeak());
@@ -187,7 +187,10 @@ final class ReplicationFigures {
         // A second instance needs no copy, but an estimate of its disks is no reason to plan for less.
         long copied = target == ReplicaTarget.SECONDARY_SITE
                         && !context.topology.stretched()
-                        && !context.design.total(GroupWorkload::disks, replicas).estimated()
+                        && !context.design
+                                .totals()
+                                .total(GroupWorkload::disks, replicas)
+                                .estimated()
                 ? demand.replicatedBytes(replicas)
                 : 0;
         long bytes = copied > 0 ? copied : demand.replicatedBytes(crossing);
@@ -215,7 +218,7 @@ final class ReplicationFigures {
                 onlyLink
                         ? Math.min(
                                 Integer.MAX_VALUE,
-                                Math.ceilDiv(context.design.leastDiskBytes(crossing), spare * 60) * 60)
+                                Math.ceilDiv(context.design.totals().leastDiskBytes(crossing), spare * 60) * 60)
                         : 0,
                 window.assumed(),
                 fitting,
@@ -238,7 +241,7 @@ final class ReplicationFigures {
                         / (double) Math.max(1, vm.diskBytes()))
                 .max()
                 .orElse(0);
-        long writes = context.design.leastWrites(group -> group.replicaTarget() != ReplicaTarget.NONE);
+        long writes = context.design.totals().leastWrites(group -> group.replicaTarget() != ReplicaTarget.NONE);
         return new ReplicationSetup(
                 frequency.toSeconds(),
                 context.values.get(RECOVERY_POINTS),

@@ -131,7 +131,7 @@ final class StorageFigures {
 
     /// With k copies on n running servers, each sends W x k x (n - 1) / n^2. The worst n up to the spare hosts counts.
     private PoolTraffic traffic(PoolSize pool) {
-        GroupFigure.Total writes = context.design.writes(_ -> true);
+        GroupFigure.Total writes = context.design.totals().writes(_ -> true);
         double share = IntStream.rangeClosed(Math.max(1, pool.servers() - context.spareHosts()), pool.servers())
                 .mapToDouble(running -> Math.min(running, 1 / pool.efficiency()) * (running - 1) / running / running)
                 .max()
@@ -144,7 +144,9 @@ final class StorageFigures {
                 writes.complete(),
                 required,
                 network,
-                writes.complete() ? 0 : Math.round((double) context.design.leastWrites(_ -> true) * Byte.SIZE * share),
+                writes.complete()
+                        ? 0
+                        : Math.round((double) context.design.totals().leastWrites(_ -> true) * Byte.SIZE * share),
                 writeLimit,
                 writes.complete() && network == 0
                         ? PlanningValues.ratio(
@@ -164,8 +166,8 @@ final class StorageFigures {
                 available,
                 required == 0 ? 0 : Math.max(required, volumes),
                 DesignFigures.freePercent(available, required),
-                context.design.total(GroupWorkload::disks, stored).estimated() ? required : 0,
-                disks == 0 ? context.grown(context.design.leastDiskBytes(stored)) : 0,
+                context.design.totals().total(GroupWorkload::disks, stored).estimated() ? required : 0,
+                disks == 0 ? context.grown(context.design.totals().leastDiskBytes(stored)) : 0,
                 PlanningValues.ratio(context.grown(context.planning.diskBytes(stored)), stated));
     }
 

@@ -180,7 +180,9 @@ public final class Purchases {
             add(
                     PurchaseKind.AZURE_PROTECTION,
                     true,
-                    design.total(GroupWorkload::count, inAzure::contains).figure(),
+                    design.totals()
+                            .total(GroupWorkload::count, inAzure::contains)
+                            .figure(),
                     "Fee for one month, without storage and compute");
         }
         if (values.isProposed(BACKUP_INTERVAL) && !values.given().has(BACKUP_INTERVAL)) {

@@ -44,7 +44,7 @@ final class GroupFrequencies {
         design.groups().stream()
                 .filter(periodic)
                 .forEach(group -> senders.add(LogSender.of(group, design.get(REPLICATION_FREQUENCY))));
-        peak = design.writes(sent);
+        peak = design.totals().writes(sent);
         speed = slowest;
     }
 

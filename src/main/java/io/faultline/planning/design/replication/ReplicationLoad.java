@@ -63,7 +63,8 @@ public final class ReplicationLoad {
             // The average of all VMs only bounds that of some, so it can show that a link suffices, but nothing else.
             if (!carried
                     && !traffic.peakKnown()
-                    && !design.total(GroupWorkload::averageWrites, ReplicationTraffic.senders(target, design))
+                    && !design.totals()
+                            .total(GroupWorkload::averageWrites, ReplicationTraffic.senders(target, design))
                             .complete()) {
                 return Optional.empty();
             }

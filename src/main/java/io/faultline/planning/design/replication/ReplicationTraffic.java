@@ -34,10 +34,10 @@ public record ReplicationTraffic(
     /// Returns the traffic to a target; empty if no VM replicates there, or neither rate is known.
     public static Optional<ReplicationTraffic> to(ReplicaTarget target, InfrastructureDesign design) {
         Predicate<VmGroup> sent = senders(target, design);
-        GroupFigure.Total writes = design.writes(sent);
+        GroupFigure.Total writes = design.totals().writes(sent);
         boolean replicatesVolumes = target == ReplicaTarget.SECONDARY_SITE
                 && (design.topology().stretched() || design.technologies().contains(Technology.STORAGE_REPLICA));
-        long average = replicatesVolumes ? 0 : design.averageWrites(sent);
+        long average = replicatesVolumes ? 0 : design.totals().averageWrites(sent);
         if (!design.replicatesTo(target) || (!writes.complete() && average == 0)) {
             return Optional.empty();
         }
@@ -46,18 +46,20 @@ public record ReplicationTraffic(
                 ? Math.max(1, writes.amount())
                 : Math.max(
                         average,
-                        design.averageWrites(sent.and(group -> !statesPeak(group)))
+                        design.totals().averageWrites(sent.and(group -> !statesPeak(group)))
                                 + writesOf(design, sent.and(ReplicationTraffic::statesPeak)));
         long reserved = writes.complete() ? Math.min(peak - 1, writesOf(design, sent.and(periodic.negate()))) : 0;
         long sustained = average == 0 || average >= peak
                 ? peak
-                : reserved + Math.max(1, reserved == 0 ? average : design.averageWrites(periodic));
+                : reserved
+                        + Math.max(1, reserved == 0 ? average : design.totals().averageWrites(periodic));
         List<DesignVm> peaking = writes.complete() && sustained < peak
                 ? design.vms().stream()
                         .filter(vm -> periodic.test(design.group(vm)))
                         .toList()
                 : List.of();
-        Duration fullLog = fullLog(design.total(GroupWorkload::disks, periodic).complete() ? peaking : List.of());
+        Duration fullLog =
+                fullLog(design.totals().total(GroupWorkload::disks, periodic).complete() ? peaking : List.of());
         Optional<WriteSeries> samples = design.layout()
                 .readings()
                 .writes()

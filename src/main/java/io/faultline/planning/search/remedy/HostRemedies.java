@@ -171,6 +171,7 @@ final class HostRemedies {
         Piece piece = context.isSecondSiteProposed() ? Piece.SECOND_SITE : Piece.HOSTS;
         if (context.topology.secondaryHosts() == 0
                 || !context.design
+                        .totals()
                         .memory(group -> context.topology.stretched() || group.usesSecondSite())
                         .complete()) {
             return Change.of(

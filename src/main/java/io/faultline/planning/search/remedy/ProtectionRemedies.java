@@ -171,7 +171,7 @@ final class ProtectionRemedies {
     }
 
     Change restoreHosts() {
-        GroupFigure.Total memory = context.design.memory(VmGroup::usesBackup);
+        GroupFigure.Total memory = context.design.totals().memory(VmGroup::usesBackup);
         String vms =
                 memory.complete() ? Phrases.size(context.grown(memory.amount())) + " of VM memory" : "the restored VMs";
         return Change.of(

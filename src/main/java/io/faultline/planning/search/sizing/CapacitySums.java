@@ -20,7 +20,7 @@ public record CapacitySums(InfrastructureDesign design) {
     ///
     /// @param hosts the memory while the spare hosts are down, if their size is known
     public Optional<CapacitySum> memory(Optional<DesignSizing.Memory> hosts) {
-        var vms = design.memory(_ -> true);
+        var vms = design.totals().memory(_ -> true);
         if (!vms.complete() || vms.amount() == 0) {
             return Optional.empty();
         }

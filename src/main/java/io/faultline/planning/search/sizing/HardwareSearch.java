@@ -211,7 +211,7 @@ public final class HardwareSearch {
     /// Returns the parts that are neither fixed nor owned, and for which the demand is known.
     private List<SizeOptions<?>> parts(int hosts, boolean primary) {
         List<SizeOptions<?>> parts = new ArrayList<>();
-        boolean memoryKnown = trial.outline.memory(_ -> true).complete();
+        boolean memoryKnown = trial.outline.totals().memory(_ -> true).complete();
         boolean isNew = !primary || trial.replaces();
         Holdings least = isNew ? Holdings.UNKNOWN : present;
         if (isNew ? memoryKnown : !keeps && present.has(HOST_MEMORY)) {

@@ -141,7 +141,7 @@ public record HostConfigurationBuilder(
                     "vCPUs",
                     "Not specified."
                             + (asTarget().is(Strategy.REPLACE)
-                                            && design.memory(_ -> true).complete()
+                                            && design.totals().memory(_ -> true).complete()
                                     ? " Proposed cores assume one per " + Phrases.size(SiteDemand.MEMORY_PER_VCPU)
                                             + " of VM memory."
                                     : ""));

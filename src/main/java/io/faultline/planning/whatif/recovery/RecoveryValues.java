@@ -152,7 +152,7 @@ final class RecoveryValues {
         Optional<ReplicationTraffic> traffic = ReplicationTraffic.to(target, design);
         putReplication(
                 data,
-                traffic.filter(_ -> design.averageWrites(ReplicationTraffic.senders(target, design)) > 0)
+                traffic.filter(_ -> design.totals().averageWrites(ReplicationTraffic.senders(target, design)) > 0)
                         .map(ReplicationTraffic::average),
                 traffic.filter(writes ->
                                 writes.samples().isEmpty() && (writes.peakKnown() || writes.peak() > writes.average()))

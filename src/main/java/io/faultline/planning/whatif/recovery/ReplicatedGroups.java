@@ -38,7 +38,7 @@ record ReplicatedGroups(Scenario scenario, List<GroupOutline> groups) {
     }
 
     static Optional<Long> diskBytes(InfrastructureDesign design) {
-        return Optional.of(design.total(GroupWorkload::disks, VmGroup::usesSecondSite))
+        return Optional.of(design.totals().total(GroupWorkload::disks, VmGroup::usesSecondSite))
                 .filter(GroupFigure.Total::complete)
                 .map(GroupFigure.Total::amount);
     }

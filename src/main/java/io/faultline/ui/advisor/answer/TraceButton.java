@@ -22,13 +22,6 @@ import java.util.List;
 /// Opens the checks behind a verdict, the worst first: each with its rule, the values compared and its source.
 public final class TraceButton extends NativeButton {
 
-    /// Creates the button for any list of checks.
-    ///
-    /// @param subject what the verdict is about
-    public TraceButton(String subject, List<Check> trace, Explained explained) {
-        this(subject, "", List.of(), trace, explained);
-    }
-
     public TraceButton(RequirementVerdict verdict, Explained explained) {
         this(
                 VerdictText.requirement(verdict),

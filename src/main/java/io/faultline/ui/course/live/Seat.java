@@ -83,11 +83,6 @@ record Seat(
         return context.online();
     }
 
-    /// How many steps are done, as far as that can be said.
-    int done() {
-        return progress.map(Progress::done).orElse(0);
-    }
-
     private static State state(Presence at, Optional<Progress> progress, SeatContext context) {
         if (at.isHandedIn()) {
             return State.HANDED_IN;

@@ -87,9 +87,4 @@ final class ListForm extends Div {
         hint.addClassNames("dim", "s");
         return hint;
     }
-
-    /// The next list begins with an empty field.
-    void clear() {
-        text.clear();
-    }
 }

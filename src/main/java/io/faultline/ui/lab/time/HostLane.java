@@ -2,7 +2,6 @@ package io.faultline.ui.lab.time;
 
 import io.faultline.fabric.NodeState;
 import io.faultline.fabric.event.ClusterEvent;
-import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.host.DownReason;
 import io.faultline.fabric.host.Host;
@@ -159,9 +158,5 @@ final class HostLane {
 
     private String out() {
         return quarantined ? "Quarantined" : "Isolated";
-    }
-
-    static boolean concerns(Event event) {
-        return event instanceof HostEvent;
     }
 }

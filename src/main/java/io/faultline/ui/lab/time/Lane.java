@@ -77,10 +77,6 @@ final class Lane {
         return label.equals(stretches.getLast().label);
     }
 
-    long since() {
-        return stretches.getLast().from;
-    }
-
     /// When something last happened to it; -1 for never.
     long lively() {
         return lively;

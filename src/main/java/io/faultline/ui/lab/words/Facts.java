@@ -167,10 +167,6 @@ public final class Facts {
         };
     }
 
-    static String state(Cluster cluster) {
-        return cluster.up() ? "Online" : "Offline";
-    }
-
     private static String names(List<HostId> hosts, String none) {
         return hosts.isEmpty()
                 ? none
