@@ -221,6 +221,7 @@ checks:
     fail: >-
       {{!('STOCK01' in replications) ? 'Replication is not enabled for STOCK01.'
       : !hosts['HV01'].running ? 'HV01 is not running.'
+      : !siteLines['Lyon']['Turin'].up ? 'The WAN link is down.'
       : replications['STOCK01'].interval > 300 ? 'A frequency of ' + string(replications['STOCK01'].interval) + ' seconds does not meet the RPO.'
       : replications['STOCK01'].state != 'Replicating' ? 'The replication state of STOCK01 is ' + replications['STOCK01'].state + '.'
       : 'The replica of STOCK01 is not connected to LAN.'}}

@@ -137,7 +137,8 @@ final class TaskDependencies {
                                 .isPresent())) {
             return verdict;
         }
-        String cause = undecided
+        // The learner can prepare an action in other ways than by completing the tasks that it needs.
+        String cause = undecided && !check.tense().isDeed()
                 ? cause(check, missing)
                 : "A possible cause is that you did not complete " + names(check, missing) + ".";
         return undecided && submitted

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +138,15 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
             return render(shown, Rows.Format.REPORT);
         }
         if (columns.isEmpty() && errors.isEmpty() && rows.stream().allMatch(row -> row.kind() == Kind.MEMBER)) {
-            return membersByType(shown);
+            return grouped(shown, row -> "   TypeName: " + Cells.text(row.get("TypeName")));
+        }
+        if (columns.isEmpty()
+                && errors.isEmpty()
+                && rows.stream()
+                        .allMatch(row -> row.kind() == Kind.FILE_SYSTEM_ITEM
+                                && row.viewType().older() != null)
+                && rows.stream().map(Listing::folderOf).distinct().count() > 1) {
+            return grouped(shown, row -> "    Directory: " + folderOf(row));
         }
         if (rows.stream().allMatch(row -> row.kind() == Kind.EXPANDED)) {
             return render(shown, Rows.Format.VALUES);
@@ -151,14 +160,20 @@ public record Listing(List<Row> rows, List<Column> columns, Rows.Format format, 
         return render(shown, list ? Rows.Format.LIST : Rows.Format.TABLE);
     }
 
-    /// Shows the output of Get-Member as text: a heading and a table for each type. Programs get the same values.
-    private Rows membersByType(List<Column> shown) {
-        Map<String, List<Row>> types = new LinkedHashMap<>();
-        rows.forEach(row -> types.computeIfAbsent(Cells.text(row.get("TypeName")), _ -> new ArrayList<>())
+    private static String folderOf(Row item) {
+        return Cells.text(item.get("FullName"))
+                .replaceFirst("\\\\[^\\\\]*$", "")
+                .replaceFirst(":$", ":\\\\");
+    }
+
+    /// Shows the rows as text, with a table under each heading. Programs get the same values.
+    private Rows grouped(List<Column> shown, Function<Row, String> heading) {
+        Map<String, List<Row>> groups = new LinkedHashMap<>();
+        rows.forEach(row -> groups.computeIfAbsent(heading.apply(row), _ -> new ArrayList<>())
                 .add(row));
         List<List<String>> texts = new ArrayList<>();
-        types.forEach((type, members) -> texts.add(List.of((texts.isEmpty() ? "" : "\n") + "   TypeName: " + type
-                + "\n\n" + with(members).render(shown, Rows.Format.TABLE).text())));
+        groups.forEach((title, members) -> texts.add(List.of((texts.isEmpty() ? "" : "\n") + title + "\n\n"
+                + with(members).render(shown, Rows.Format.TABLE).text())));
         var values = render(shown, Rows.Format.TABLE).values();
         return new Rows(List.of(Rows.SCALAR), texts, values, List.of(false), List.of(0), Rows.Format.VALUES, errors);
     }

@@ -67,10 +67,7 @@ final class SubmitSummary extends Div {
                         .map(ConstraintViolation::rule)
                         .toList());
         List<String> skipped = titles(tasks.skipped());
-        addList(
-                "You skipped this task, and can still do it",
-                "You skipped these tasks, and can still do them",
-                skipped);
+        addList("You skipped this task", "You skipped these tasks", skipped);
         String state = openTasks.isEmpty() ? "not complete" : "also not complete";
         addList(
                 "This step is " + state,

@@ -72,12 +72,12 @@ class SkipTaskFlowTest extends BrowserlessFlow {
                 .await(() -> assertThat(learner.texts(".hand-in"))
                         .singleElement()
                         .asString()
-                        .contains("You skipped these tasks, and can still do them", POWER));
+                        .contains("You skipped these tasks", POWER));
         learner.press("Submit lab")
                 .await(() -> assertThat(learner.texts(".result"))
                         .singleElement()
                         .asString()
-                        .contains("This depends on “" + POWER + "”")
+                        .contains("you did not complete “" + POWER + "”")
                         .doesNotContain("without predictions"));
     }
 
