@@ -172,7 +172,7 @@ checks:
     needs: [recovered]
     answer: { kind: number, unit: s, ask: "How many seconds of changes were lost?", tries: 3 }
     now: "replications['ERP01'].failedOver && answer >= replications['ERP01'].lost - 10.0 && answer <= replications['ERP01'].lost + 10.0"
-    pass: "The last {{int(replications['ERP01'].lost)}} seconds of changes never reached Turin. The RPO is {{rpo.minutes}} minutes."
+    pass: "About {{int(replications['ERP01'].lost + 0.5)}} seconds of changes never reached Turin. The RPO is {{rpo.minutes}} minutes."
     fail: "You answered {{answer}}. Count the seconds from the last replication time to the site failure."
     why: "An unplanned failover loses everything that the VM wrote after the last cycle that arrived."
     ledger: [replica.failover, replica.data-loss]
@@ -184,7 +184,7 @@ checks:
     answer: { kind: number, unit: s, ask: "For how many seconds was ERP01 down?", tries: 3 }
     truth: "since('HostPowerLost', 'HV01') - since('VmHeartbeatOk', 'ERP01@HV11')"
     tolerance: 15
-    pass: "ERP01 was down for {{int(value + 0.5)}} seconds. The RTO is {{rtoMinutes}} minutes."
+    pass: "ERP01 was down for about {{int(value + 0.5)}} seconds. The RTO is {{rtoMinutes}} minutes."
     fail: "You answered {{answer}}. Count the seconds from the site failure to the start of ERP01 on HV11, and add the boot time."
     why: "Downtime ends when users can work again, not when the failover command returns."
 

@@ -17,8 +17,7 @@ public final class ModeWords {
         return switch (mode) {
             case GUIDED -> "Run each command, and fill in its blanks. Hints are free, and every task gives feedback.";
             case ASSISTED -> "Select a command to copy it to the console, then run it. Hints cost points.";
-            case CHALLENGE ->
-                "Queries are shown, but not the commands that solve the tasks. Feedback appears after you submit the lab.";
+            case CHALLENGE -> "Queries are shown, but not the commands that solve the tasks. Hints cost points.";
             case EXAM -> "Hints and the commands for the tasks are hidden. Results appear after you submit the lab.";
         };
     }

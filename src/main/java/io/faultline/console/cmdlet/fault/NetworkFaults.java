@@ -77,6 +77,8 @@ final class NetworkFaults {
                 adapter(),
                 Parameter.of("SiteLine", Names.SITE, "Specifies the sites whose WAN link is restored.")
                         .list(),
+                Parameter.of("Site", Names.SITE, "Specifies the sites whose power, witness and WAN links are restored.")
+                        .list(),
                 Parameter.of("NetworkPort", Names.HOST, "Specifies the hosts whose network ports are restored.")
                         .list(),
                 Parameter.of(
@@ -126,6 +128,7 @@ final class NetworkFaults {
             networks(call, call.texts("Network")).forEach(n -> commands.add(new Incident.RestoreNetwork(n)));
         }
         commands.addAll(SiteLineFaults.mended(call));
+        commands.addAll(SiteRepairs.commands(call));
         call.texts("WitnessPath")
                 .forEach(name -> commands.add(new Incident.CutWitness(Lookup.cluster(call, name), List.of())));
         return commands;

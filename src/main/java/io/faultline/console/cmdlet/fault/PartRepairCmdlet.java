@@ -65,6 +65,7 @@ public final class PartRepairCmdlet {
     /// Returns the cmdlet that runs. It also binds the parameters that it refuses, to explain what to use instead.
     public static Cmdlet executable(Cmdlet unrestricted) {
         List<Parameter> parameters = new ArrayList<>(unrestricted.parameters());
+        parameters.removeIf(one -> one.name().equals("Site")); // here, it abbreviates -SiteLine
         parameters.add(Parameter.flag("All", USAGE));
         parameters.replaceAll(one -> new Parameter(
                 one.name(),

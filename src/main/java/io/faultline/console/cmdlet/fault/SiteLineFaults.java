@@ -106,7 +106,7 @@ final class SiteLineFaults {
     }
 
     /// One site stands for all its lines; of several each has one to each.
-    private static List<Command> each(Call call, List<String> names, BiFunction<SiteId, SiteId, Command> command) {
+    static List<Command> each(Call call, List<String> names, BiFunction<SiteId, SiteId, Command> command) {
         List<SiteId> sites = names.stream().map(name -> Lookup.site(call, name)).toList();
         List<Command> commands = new ArrayList<>();
         if (sites.size() == 1) {
