@@ -186,6 +186,9 @@ hints:
     - { task: web-moved, after: { minutes: 4 }, cost: 3, text: "`Get-SmbShareAccess VMStore -CimSession FS2` lists the accounts. Add that of HV02 with `Grant-SmbShareAccess`, and repeat the move." }
     - { task: dev-moved, after: { minutes: 4 }, cost: 3, text: "Find the host of DEV01, and check its permission on the share." }
 
+equallyValid:
+  - { step: full, choice: Move-VMStorage -VMName, why: "Moving a VM that is already on the share changes nothing, and freeing the space first prevents the error." }
+
 healthExceptions:
   - { fact: vm-failover, of: FILE01, until: web-moved }
 

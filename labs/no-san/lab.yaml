@@ -14,7 +14,7 @@ interactiveConsole: true
 
 # How many drives each server has, how large the volume is to be, where the VM runs, how long it starts, and which drive fails.
 params:
-  home: { pick: [HV01, HV02, HV03, HV04] }
+  home: { pick: [HV01, HV03, HV04] } # not HV02, which the last task needs
   bays: { number: [4, 10], step: 2 }
   tb: { number: [1, 4], step: 1 }
   broken: { pick: [HV01, HV02, HV03, HV04] }

@@ -33,7 +33,10 @@ class DesignAuditTest {
         int customers = Sweep.of(24, 150);
         var audit = new DesignAudit(new InProcessProduct());
 
-        LongStream.rangeClosed(1, customers).mapToObj(CustomerGenerator::draw).forEach(audit::check);
+        // The target of customer 543 has less storage at the second site than the customer owns.
+        LongStream.concat(LongStream.rangeClosed(1, customers), LongStream.of(543))
+                .mapToObj(CustomerGenerator::draw)
+                .forEach(audit::check);
 
         assertThat(audit.findings().violations()).isEmpty();
         assertThat(audit.passing()).isGreaterThanOrEqualTo(customers / 2);

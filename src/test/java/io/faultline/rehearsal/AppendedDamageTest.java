@@ -66,7 +66,7 @@ class AppendedDamageTest {
         List<String> lost = Damage.submit(run);
 
         assertThat(run.sheet().health().status()).isEqualTo(HealthResult.Status.CHECKED);
-        assertThat(run.sheet().score().earned()).isLessThan(full);
+        assertThat(run.sheet().score().earned()).as(damage.toString()).isLessThan(full);
         assertThat(run.sheet().health().deductions()).as("one cause: %s", lost).hasSizeLessThan(2);
     }
 

@@ -90,6 +90,7 @@ record Damage(String name, List<Command> commands) {
         all.add(new Damage("turn off a VM", off));
         all.add(new Damage("pause a VM", new OperatorCommand.SuspendVm(id)));
         all.add(new Damage("shrink memory", off, new HardwareCommand.SetMemory(id, false, 512L << 20, null, null), on));
+        all.add(new Damage("leave a checkpoint", new HardwareCommand.TakeCheckpoint(id, "Before")));
         all.add(new Damage("change the VLAN", new SwitchCommand.SetVlan(id, 999)));
         if (state.replicas().of(id).isEmpty()) {
             var remove = new HardwareCommand.RemoveVm(id);

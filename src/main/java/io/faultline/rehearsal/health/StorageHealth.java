@@ -97,7 +97,7 @@ final class StorageHealth {
                     .anyMatch(rule -> !rule.denies()
                             && rule.right().includes(AccessRule.Right.CHANGE)
                             && ShareRights.isEveryUser(rule.account()));
-            readings.option(
+            readings.condition(
                     HealthFact.SHARE_ACCESS, !open, "The {share|shares} %s {is|are} open to changes by all users.");
         }
         VirtualDiskId disk = volume.disk();
@@ -130,14 +130,18 @@ final class StorageHealth {
                 VM_STORAGE,
                 vm.spec().disks().action() == CriticalErrorAction.PAUSE ? 1 : 0,
                 "%s {is|are} no longer paused during a storage outage.");
-        readings.add(
+        // From rules 7, it also counts on a VM that the learner created or failed over.
+        boolean always = !state.rules().isBefore(RulesLevel.V7);
+        ObjectReadings own =
+                always ? new ObjectReadings(readings.target(), readings.object(), readings.name()) : readings;
+        own.add(
                 VM_CHECKPOINTS,
                 "",
                 1L
                         - vm.spec().disks().checkpoints().stream()
                                 .filter(checkpoint -> !checkpoint.isOfFailover())
                                 .count(),
-                HealthReading.Scale.OPTION,
+                always ? HealthReading.Scale.CONDITION : HealthReading.Scale.OPTION,
                 "A checkpoint of %s was left behind.");
     }
 }

@@ -150,7 +150,9 @@ public final class Purchases {
         } else if (values.isProposed(SECOND_SITE_STORAGE)) {
             long added = values.get(SECOND_SITE_STORAGE)
                     - InputBounds.of(values.given(), SECOND_SITE_STORAGE).least();
-            addCapacity(PurchaseKind.STORAGE, false, Math.max(0, added), "Additional usable capacity");
+            if (added > 0) {
+                addCapacity(PurchaseKind.STORAGE, false, added, "Additional usable capacity");
+            }
         } else if (newSite && !values.isStated(SECOND_SITE_STORAGE)) {
             // The bill replaces this text, but saved prices have it as their key.
             addCapacity(

@@ -2,14 +2,11 @@ package io.faultline.ui.course.grades;
 
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
-import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.ReleaseResult;
 import io.faultline.lab.Mode;
-import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.ReasonQuestion;
 import io.faultline.ui.course.Said;
-import java.util.List;
 import java.util.Optional;
 
 /// Asks before released grades are hidden again. [ReleaseDialog] releases them.
@@ -20,20 +17,18 @@ final class Releasing {
     static void takeBack(Gradebook gradebook, Assignment given) {
         new ReasonQuestion(
                         "Hide the released grades?",
-                        hidden(given, gradebook.rows(given.id())),
+                        hidden(given),
                         "Cancel",
                         "Hide grades",
                         reason -> told(gradebook.takeBackRelease(given.id(), reason)))
                 .open();
     }
 
-    private static String hidden(Assignment given, List<GradeRow> rows) {
-        long graded = rows.stream().filter(row -> row.points().isPresent()).count();
-        return Count.learners(graded)
-                + (given.mode() == Mode.EXAM
-                        ? " will no longer see any results."
-                        : " will see only the automatic score, without manual scores or overrides.")
-                + " Learners may already have seen their grades.";
+    private static String hidden(Assignment given) {
+        return (given.mode() == Mode.EXAM
+                        ? "Learners will no longer see any results."
+                        : "Learners will see only the automatic score, without manual scores or overrides.")
+                + " They may already have seen their grades.";
     }
 
     private static Optional<String> told(ReleaseResult result) {
