@@ -172,6 +172,12 @@ record PurchaseAudit(Customer customer, Design design, Findings.Scope scope) {
                             * capacity().newHardwareShare(),
                     site.demand().memory());
         }
+        if (upgraded && !customer.has("policy.headroomPercent") && !customer.has("target." + site.key("Memory"))) {
+            scope.require(
+                    "an upgrade states its headroom",
+                    design.json.findValue("assumedHeadroomPercent") != null,
+                    site.name());
+        }
         double before = customer.number("have." + site.key("Memory"), 0);
         if (upgraded && before > 0) {
             double added = (double) (site.hosts() - bought) * (site.memory() - before) / GB;

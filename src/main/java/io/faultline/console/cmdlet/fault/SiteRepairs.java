@@ -24,11 +24,12 @@ final class SiteRepairs {
         state.hosts().stream()
                 .filter(host -> sites.contains(host.site()) && host.power() == HostPower.NO_POWER)
                 .forEach(host -> repairs.add(new Incident.RepairHost(host.id())));
-        state.clusters().stream()
-                .filter(cluster -> cluster.quorum().witness() instanceof Witness witness
-                        && sites.stream().anyMatch(site -> site.equals(witness.site()))
-                        && !witness.online())
-                .forEach(cluster -> repairs.add(new Incident.RepairWitness(cluster.id())));
+        for (var cluster : state.clusters()) {
+            Witness witness = cluster.quorum().witness();
+            if (witness != null && !witness.online() && sites.stream().anyMatch(site -> site.equals(witness.site()))) {
+                repairs.add(new Incident.RepairWitness(cluster.id()));
+            }
+        }
         if (repairs.isEmpty()) {
             return SiteLineFaults.each(call, names, Incident.RestoreSiteLine::new);
         }

@@ -21,14 +21,15 @@ import java.util.stream.Stream;
 public final class AssumedHeadroom {
     private AssumedHeadroom() {}
 
-    /// Returns the percentage; empty if the policy states one, or the advisor sized no new hosts or storage.
+    /// Returns the percentage; empty if the policy states one, or the advisor sized no new hosts, storage or upgrade.
     public static Optional<Integer> percentOf(InfrastructureDesign design) {
         DesignValues values = design.values();
         OrganizationPolicy policy = design.scenario().policy();
+        // Hosts that are added to owned ones get less headroom.
         boolean sized = Stream.of(
                         HOSTS, HOST_MEMORY, HOST_CORES, CAPACITY_DRIVES, SECOND_SITE_HOST_MEMORY, SECOND_SITE_STORAGE)
-                .anyMatch(field ->
-                        !values.given().has(field) && values.origin(field).equals(Optional.of(Origin.PROPOSED)));
+                .filter(field -> !field.equals(HOSTS) || !values.given().has(HOSTS))
+                .anyMatch(field -> values.origin(field).equals(Optional.of(Origin.PROPOSED)));
         return Optional.of(policy.newHardwareHeadroomPercent())
                 .filter(_ -> policy.headroomPercent().isEmpty()
                         && (sized

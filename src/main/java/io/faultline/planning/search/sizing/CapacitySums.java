@@ -24,9 +24,8 @@ public record CapacitySums(InfrastructureDesign design) {
         if (!vms.complete() || vms.amount() == 0) {
             return Optional.empty();
         }
-        boolean sized = AssumedHeadroom.percentOf(design).isPresent()
-                && design.values().isProposed(ScenarioField.HOST_MEMORY)
-                && !design.values().given().has(ScenarioField.HOST_MEMORY);
+        boolean sized =
+                AssumedHeadroom.percentOf(design).isPresent() && design.values().isProposed(ScenarioField.HOST_MEMORY);
         long capacity = hosts.map(DesignSizing.Memory::usableBytes).orElse(Long.MAX_VALUE);
         return Optional.of(sum(Resource.MEMORY, vms.amount(), 0, 0, sized, capacity));
     }
