@@ -2,6 +2,7 @@ package io.faultline.ui.flows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.Component;
 import io.faultline.account.InstructorFixture;
 import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
@@ -9,7 +10,10 @@ import io.faultline.course.classes.StaffRole;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.StaffTable;
 import io.faultline.lab.course.CourseUnit;
+import io.faultline.testing.Screens;
+import io.faultline.ui.field.MomentField;
 import io.faultline.workbench.library.Labs;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -96,6 +100,22 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
                 .startsWith("Start: Unit 2 lab");
         assertThat(learner.texts(".your-assignments ul").getFirst()).contains("Not done");
         assertThat(instructor.open(teach("results")).texts(".outcome-name")).containsExactly("Live migration");
+    }
+
+    @Test
+    void movingTheFinalExamBeforeTheDueDateOfPracticeIncidentsGivesAWarning() {
+        SimulatedBrowser instructor = assignCourse();
+        Assignment part = stored().getLast();
+        instructor.open(teach("assignments/" + part.id().value()));
+        followLink(instructor, "Assignment settings");
+        assertThat(instructor.text()).doesNotContain("before the due date of", "can still work on it there");
+
+        instructor.onView(Component.class, view -> {
+            Screens.all(view, MomentField.class).getFirst().setValue(LocalDateTime.of(2020, 1, 1, 0, 0));
+            return view;
+        });
+
+        assertThat(instructor.text()).contains("before the due date of 7 assignments");
     }
 
     @Test

@@ -99,6 +99,11 @@ final class AssignmentForm extends Div {
                     values ->
                             describeClosed(values).orElseGet(() -> dates.past().warning("due date"))));
         }
+        fields.add(FormFields.note(
+                "closedPractice",
+                _ -> dates.dates()
+                        .map(entered -> restrictions.describeClosedPractice(context.others(), entered.opensAt()))
+                        .orElse("")));
         fields.addAll(scoring.fields(_ -> context.totalWeight(), () -> 1));
         fields.addAll(restrictions.fields(context.others(), context.withholding()));
         panel = new FormPanel(FormSpec.of(fields));

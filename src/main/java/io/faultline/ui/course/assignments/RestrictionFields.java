@@ -10,7 +10,9 @@ import io.faultline.ui.form.FieldOption;
 import io.faultline.ui.form.FieldSpec;
 import io.faultline.ui.form.FormFields;
 import io.faultline.ui.form.FormValues;
+import io.faultline.units.Plural;
 import io.faultline.workbench.model.Restrictions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ final class RestrictionFields {
     private final Function<FormValues, String> lab;
     private final Function<FormValues, Mode> mode;
     private final Optional<ExamSettings> stored;
+    private final boolean finalExam;
     private final FieldSpec<Integer> limit;
     private final FieldSpec<Access> access;
     private final FieldSpec<Boolean> withhold;
@@ -45,6 +48,7 @@ final class RestrictionFields {
         this.lab = lab;
         this.mode = mode;
         this.stored = stored;
+        this.finalExam = finalExam;
         var minutes = FormFields.integer("limit", "Time limit", 1, ExamSettings.MAX_MINUTES, "min")
                 .optional()
                 .help("Per attempt, from when the learner starts. Leave blank for no limit.")
@@ -88,6 +92,25 @@ final class RestrictionFields {
         return isExam(values) && values.get(access) != Access.UNCHANGED
                 ? edited.withOpenBook(values.get(access) == Access.OPEN_BOOK, lab.apply(values))
                 : edited;
+    }
+
+    /// Warns of the assigned practice incidents that a final exam closes before their deadline.
+    String describeClosedPractice(List<Assignment> others, Instant opens) {
+        long closed = others.stream()
+                .filter(this::closesAtOpening)
+                .filter(other ->
+                        other.dates().deadline().filter(opens::isBefore).isPresent())
+                .count();
+        return closed > 0
+                ? "Practice incidents close when the exam opens, which is before the due date of "
+                        + Plural.of(closed, "assignment") + ". Those that a learner has not solved can count as 0."
+                : "";
+    }
+
+    private boolean closesAtOpening(Assignment other) {
+        return finalExam
+                && other.isPractice()
+                && IncidentSeries.ofId(other.lab().id()).isPresent();
     }
 
     boolean isExam(FormValues values) {
@@ -137,7 +160,8 @@ final class RestrictionFields {
     }
 
     private String describeOverlap(FormValues values, List<Assignment> others, List<Assignment> withholding) {
-        String open = titles(values, others.stream().filter(other -> other.mode() != Mode.EXAM));
+        String open =
+                titles(values, others.stream().filter(other -> other.mode() != Mode.EXAM && !closesAtOpening(other)));
         if (values.get(withhold) && !open.isEmpty()) {
             return "This lab is also assigned as " + open
                     + ". Learners can still work on it there, with its hints and feedback"

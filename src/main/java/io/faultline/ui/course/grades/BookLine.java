@@ -66,8 +66,9 @@ record BookLine(
                         : (grade.status() == GradeCell.Status.GRADED && pass.fails(row)));
     }
 
+    /// Practice that has not passed was submitted too, although its status has no points.
     boolean isHandedIn() {
-        return status.hasPoints();
+        return points.isPresent() && status != GradeCell.Status.MISSING && status != GradeCell.Status.OVERDUE;
     }
 
     boolean waits() {

@@ -2,6 +2,7 @@ package io.faultline.ui.course.grades;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeCell.Status;
 import io.faultline.course.grades.LearnerGrade;
 import io.faultline.course.grades.PassMark;
@@ -50,6 +51,20 @@ class BookLineTest {
         assertThat(named(Only.WAITS)).containsExactly("Ed");
         assertThat(Only.ALL.count(LINES)).isEqualTo(6);
         assertThat(Only.BELOW_PASS.count(LINES)).isEqualTo(2);
+    }
+
+    @Test
+    void practiceThatDidNotPassWasStillSubmitted() {
+        var failed = Rows.handedIn("Cy", 0).row();
+        var begun = Rows.begun("Bo").row();
+
+        assertThat(Stream.of(
+                                new LearnerGrade(failed, GradeCell.of(Status.IN_PROGRESS)),
+                                new LearnerGrade(failed, GradeCell.of(Status.NOT_DONE)),
+                                new LearnerGrade(begun, GradeCell.of(Status.OVERDUE)))
+                        .map(grade -> BookLine.of(grade, PassMark.of(60))))
+                .extracting(Only.NOT_HANDED_IN::fits)
+                .containsExactly(false, false, true);
     }
 
     @Test
