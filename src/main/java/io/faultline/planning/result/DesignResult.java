@@ -14,6 +14,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.bill.Bill;
 import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -360,7 +361,17 @@ public record DesignResult(
             if (!design.values().isStated(ScenarioField.HOSTS)) {
                 return "Existing hosts, if any";
             }
-            return bill.lines().stream().anyMatch(BillLine::isMain) ? "Existing hardware" : "No purchases";
+            List<PurchaseKind> bought = bill.lines().stream()
+                    .filter(BillLine::isMain)
+                    .map(BillLine::kind)
+                    .toList();
+            if (bought.contains(PurchaseKind.AZURE_PROTECTION)) {
+                return "Existing hardware with Site Recovery";
+            }
+            if (bought.contains(PurchaseKind.APPLICATION_INSTANCE)) {
+                return "Existing hardware with a second instance";
+            }
+            return bought.isEmpty() ? "No purchases" : "Existing hardware";
         });
     }
 
