@@ -38,7 +38,7 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
                 .toList();
         if (!met.isEmpty()) {
             found.add("meets the " + Phrases.list(met) + (met.size() == 1 ? " requirement" : " requirements")
-                    + (other.failed().isEmpty() ? " without an open question" : ""));
+                    + (other.failed().isEmpty() ? " without open questions" : ""));
         }
         for (RequirementSummary ours : design.byNeed()) {
             other.requirement(ours.need())
@@ -76,7 +76,7 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
                         + (kind == PurchaseKind.HOST ? "hosts" : kind.noun()))
                 .distinct()
                 .toList();
-        return Optional.of("It needs further purchases: " + String.join(", ", nouns) + ".")
+        return Optional.of("Further purchases: " + String.join(", ", nouns) + ".")
                 .filter(_ -> !nouns.isEmpty());
     }
 
