@@ -14,11 +14,12 @@ import org.junit.jupiter.api.Test;
 class FirstScreenIT extends Journey {
     private static final int MAX_CONTROLS = 25;
 
-    /// Lists the controls on the screen, also in shadow roots, except map objects and the lab's own text.
+    /// Lists the controls on the screen, also in shadow roots, except the lab's own text and the cluster's objects,
+    /// on the map or in the List view that replaces it.
     private static final String CONTROLS = """
             () => {
               const control = 'a[href], button, input, select, textarea, summary, [role=separator][tabindex]';
-              const content = 'fabric-map, storage-pool, replica-grounds, table, .prose, .run, .question-form';
+              const content = 'fabric-map, .list-twin, storage-pool, replica-grounds, table, .prose, .run, .question-form';
               const found = [];
               const visit = root => [...root.children].filter(at => !at.matches(content)).forEach(at => {
                 const box = at.getBoundingClientRect();

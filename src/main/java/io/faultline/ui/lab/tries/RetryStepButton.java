@@ -5,15 +5,18 @@ import io.faultline.lab.Step;
 import io.faultline.ui.lab.pane.Bench;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.workbench.view.CheckView;
 import io.faultline.workbench.view.LearnerView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Offers to retry the step that is shown, once it has started and if it has a task besides questions.
+/// An attempt without a command or a result has nothing to retry.
 public final class RetryStepButton extends NativeButton implements Pane {
     private final Bench bench;
     private final RetryDialogs dialogs;
     private @Nullable Step step;
+    private boolean hasCommands;
 
     public RetryStepButton(Bench bench, RetryDialogs dialogs) {
         super("Retry this step");
@@ -32,6 +35,7 @@ public final class RetryStepButton extends NativeButton implements Pane {
 
     @Override
     public void show(Glance glance) {
+        hasCommands = !glance.given().isEmpty();
         update();
     }
 
@@ -39,6 +43,7 @@ public final class RetryStepButton extends NativeButton implements Pane {
         Step shown = step;
         LearnerView view = bench.view();
         setVisible(shown != null
+                && (hasCommands || !view.checks().stream().allMatch(CheckView::isUndecided))
                 && view.lab().checksOf(shown).stream()
                         .anyMatch(check -> check.tense().isDeed())
                 && (view.step(shown.id()).open() || view.step(shown.id()).done())
