@@ -178,7 +178,7 @@ class IncidentPageFlowTest extends AbstractBrowserlessFlow {
     }
 
     @Test
-    void aViolationIsFinalAndTheIncidentCanBeSubmittedAsIs() {
+    void aViolationInPracticePointsToUndoAndTheIncidentCanBeSubmittedAsIs() {
         SimulatedBrowser learner = practice("Vic Violator").send("time-controls", "fl-pace", FASTEST);
         run(
                 learner,
@@ -188,7 +188,7 @@ class IncidentPageFlowTest extends AbstractBrowserlessFlow {
                         "Get-VM -ComputerName (Get-ClusterNode).Name | Stop-VM -TurnOff -Force"));
         assertThat(learner.press("Menu").texts(".bar-menu").getFirst()).contains("With help");
 
-        awaitText(learner.press("Check my fix"), "A violation cannot be undone");
+        awaitText(learner.press("Check my fix"), "select Undo until you are back before the violation");
         awaitText(learner.press("Submit as is"), "Not solved");
 
         assertThat(learner.text()).contains("Violated", "nothing to repair on 1 visit", "3 commands in");
