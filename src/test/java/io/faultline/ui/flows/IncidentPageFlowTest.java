@@ -195,6 +195,19 @@ class IncidentPageFlowTest extends AbstractBrowserlessFlow {
     }
 
     @Test
+    void aViolationInAnAssignmentCannotBeUndone() {
+        // Every cause of this series leaves the cluster and its VMs running.
+        assign("incidents-unit-live-migration", Mode.CHALLENGE);
+        SimulatedBrowser learner = startAssignment("Val Violator").send("time-controls", "fl-pace", FASTEST);
+        run(learner, List.of("Get-VM -ComputerName (Get-ClusterNode).Name | Stop-VM -TurnOff -Force"));
+
+        awaitText(learner.press("Check my fix"), "A violation cannot be undone");
+
+        assertThat(learner.text()).doesNotContain("select Undo");
+        assertThat(learner.texts("button")).doesNotContain("Undo");
+    }
+
+    @Test
     void givingUpAnAssignmentNamesItsCostAndLinksToTheGrade() {
         // Every cause of this series has a related lab.
         assign("incidents-storage-spaces-direct-standard", Mode.CHALLENGE);
