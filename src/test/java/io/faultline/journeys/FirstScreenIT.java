@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import io.faultline.Sweep;
 import io.faultline.lab.reader.LabLibrary;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -14,12 +15,15 @@ import org.junit.jupiter.api.Test;
 class FirstScreenIT extends Journey {
     private static final int MAX_CONTROLS = 25;
 
+    /// This lab opens in the List view with a sixth tab, for its data drives. Its only other step needs the map.
+    private static final Map<String, Integer> HIGHER_LIMITS = Map.of("design-for-two-sites", 26);
+
     /// Lists the controls on the screen, also in shadow roots, except the lab's own text and the cluster's objects,
-    /// on the map or in the List view that replaces it.
+    /// on the map or in the rows of the List view.
     private static final String CONTROLS = """
             () => {
               const control = 'a[href], button, input, select, textarea, summary, [role=separator][tabindex]';
-              const content = 'fabric-map, .list-twin, storage-pool, replica-grounds, table, .prose, .run, .question-form';
+              const content = 'fabric-map, .list-page vaadin-grid, storage-pool, replica-grounds, table, .prose, .run, .question-form';
               const found = [];
               const visit = root => [...root.children].filter(at => !at.matches(content)).forEach(at => {
                 const box = at.getBoundingClientRect();
@@ -47,7 +51,10 @@ class FirstScreenIT extends Journey {
             picture("first-" + lab);
 
             var controls = (List<String>) page.evaluate(CONTROLS);
-            softly.assertThat(controls).as(lab).contains("Submit").hasSizeLessThanOrEqualTo(MAX_CONTROLS);
+            softly.assertThat(controls)
+                    .as(lab)
+                    .contains("Submit")
+                    .hasSizeLessThanOrEqualTo(HIGHER_LIMITS.getOrDefault(lab, MAX_CONTROLS));
             softly.assertThat(
                             page.locator(".lab-panels [role=tabpanel]:visible").count())
                     .as("open tabs of " + lab)
