@@ -37,10 +37,11 @@ class DesignAuditTest {
         // The target of customer 543 has less storage at the second site than the customer owns.
         // Exempting a VM of customer 20474 needs a replica beside live migration, and of 20602 a second estimated
         // group.
-        // Customer 7310154 has surplus ESXi hosts beside an availability group.
+        // Customer 7310154 has surplus ESXi hosts beside an availability group. The cluster of 7310516 is
+        // replaced on request, and that of 7310580 is kept, with totals as with an inventory.
         LongStream.concat(
                         LongStream.rangeClosed(1, customers),
-                        LongStream.of(275, 543, 20_474, 20_602, 30_139, 7_310_154))
+                        LongStream.of(275, 543, 20_474, 20_602, 30_139, 7_310_154, 7_310_516, 7_310_580))
                 .mapToObj(CustomerGenerator::draw)
                 .forEach(audit::check);
 

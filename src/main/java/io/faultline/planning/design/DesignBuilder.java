@@ -29,6 +29,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.coverage.VmLimitation;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.planning.design.VmFigures.SizedVm;
@@ -220,19 +221,19 @@ final class DesignBuilder {
                         .filter(_ -> campus)
                         .orElse(enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1)));
         Told oneCluster = stated.told(ONE_CLUSTER);
+        // Replication between the hosts replaces a cluster that is only assumed, or if the user asks for a replica pair.
+        boolean replaced = covers(Need.UNPLANNED_HOST_FAILURE, Technology.HYPER_V_REPLICA)
+                && (oneCluster != Told.YES || namesReplicaPair());
         boolean likelyCluster = primary > 1
                 && oneCluster != Told.NO
                 && shared != Told.NO
-                && !covers(Need.UNPLANNED_HOST_FAILURE, Technology.HYPER_V_REPLICA)
+                && !replaced
                 && (shared == Told.YES || oneCluster == Told.YES || used.contains(Technology.LIVE_MIGRATION));
-        boolean listedCluster = actual.hasHostsAt(true) && oneCluster == Told.YES && primary > 1 && shared != Told.NO;
-        // Only replication between the hosts replaces a cluster that the current state merely assumes.
         boolean keptCluster = actual.clusterStorage() != ClusterStorage.NONE
                 && primary > 1
-                && (oneCluster == Told.YES || !covers(Need.UNPLANNED_HOST_FAILURE, Technology.HYPER_V_REPLICA));
-        boolean keptPool =
-                ExistingPool.isStatedIn(scenario) && !covers(Need.UNPLANNED_HOST_FAILURE, Technology.HYPER_V_REPLICA);
-        boolean clustered = needsCluster || stretched || likelyCluster || listedCluster || keptCluster || keptPool;
+                && (!replaced || (oneCluster == Told.YES && actual.clusterStorage() == ClusterStorage.POOL));
+        boolean keptPool = ExistingPool.isStatedIn(scenario) && !replaced;
+        boolean clustered = needsCluster || stretched || likelyCluster || keptCluster || keptPool;
         boolean twoSites = stretched
                 || ExistingReplicas.anyAtSecondSite(
                         actual, group -> replicaTarget(technologies.get(group)) == ReplicaTarget.NONE)
@@ -248,6 +249,11 @@ final class DesignBuilder {
             storage = shared == Told.YES ? StorageLayout.Kind.FILE_SHARE : StorageLayout.Kind.LOCAL_DISKS;
         }
         return new Topology(primary, secondary, clustered, stretched, campus && stretched, storage);
+    }
+
+    private boolean namesReplicaPair() {
+        return Stream.concat(scenario.target().architecture().stream(), scenario.target().compared().stream())
+                .anyMatch(StandardArchitecture.REPLICA_PAIR::equals);
     }
 
     private boolean usesSecondSite(Map<Need, Technology> ofGroup) {
