@@ -112,6 +112,9 @@ function drawSlot(b: Brush, { name, state, used, x, y, w, h }: Slot) {
     ${b.selected === `drive:${name}` ? svg`<rect class="chosen" x=${x} y=${y} width=${w} height=${h} rx="3"/>` : nothing}`;
 }
 
+/** The width that the menu button takes at the end of a volume's second line. */
+const MENU_ROOM = 34;
+
 /** Draws a volume of a pool: what it is and holds on the left, and how safe it is on the right. */
 export function drawPoolVolume(b: Brush, { name, x, y, w, h }: VolumeBox) {
   const [volume, pooled] = [b.view.volumes[name], b.view.pooled?.[name]];
@@ -121,7 +124,7 @@ export function drawPoolVolume(b: Brush, { name, x, y, w, h }: VolumeBox) {
   const after = textWidth(title, sans(15, 600)) + 14;
   const state = firstThatFits([status.word, status.word.replace('Online, with ', '')], w - after - 8, sans(13, 600));
   const risk = pooled.tolerance ?? '';
-  const tolerance = firstThatFits([risk, risk.replace('Goes offline', 'Offline').replace(' (no quorum)', '')], w - 8, sans(13));
+  const tolerance = firstThatFits([risk, risk.replace('Goes offline', 'Offline').replace(' (no quorum)', '')], w - 8 - MENU_ROOM, sans(13));
   const vms = volume.disks.map((disk) => `${b.view.vms[disk.vm]?.title ?? disk.vm}${disk.copied === undefined ? '' : ' (being copied)'}`);
   const fitting = (texts: string[], room: number) => texts.find((text) => textWidth(text, sans(13)) <= room);
   const kind = fitting([`${resiliency}, ${volume.usedText}`, resiliency], w - after - textWidth(state, sans(13, 600)) - 20);
@@ -130,6 +133,6 @@ export function drawPoolVolume(b: Brush, { name, x, y, w, h }: VolumeBox) {
     <text x=${x + 4} y=${y + 17} style="font-size:15px;font-weight:600">${title}</text>
     <text class="c" x=${x + after} y=${y + 17}>${kind}</text>
     <text class="e" x=${x + w - 4} y=${y + 17} style="font-weight:600;fill:${colourOf(status.mark)}">${state}</text>
-    <text class="c" x=${x + 4} y=${y + 34}>${fitting(holds, w - textWidth(tolerance, sans(13)) - 20)}</text>
-    <text class="c e" x=${x + w - 4} y=${y + 34}>${tolerance}</text>`;
+    <text class="c" x=${x + 4} y=${y + 34}>${fitting(holds, w - textWidth(tolerance, sans(13)) - 20 - MENU_ROOM)}</text>
+    <text class="c e" x=${x + w - 4 - MENU_ROOM} y=${y + 34}>${tolerance}</text>`;
 }

@@ -1,6 +1,6 @@
 format: faultline/lab/1
 id: migrate-between-processor-generations
-revision: 5
+revision: 6
 title: Live migrate between processor generations
 about: "Find out why a VM cannot move to a host with an older processor, and enable processor compatibility mode. Then use Compare-VM to test other VMs before you move them."
 language: en
@@ -87,15 +87,15 @@ checks:
     needs: [to-older-tried]
     answer:
       kind: choice
-      ask: "According to event 21502, why did the migration of WEB01 fail?"
+      ask: "Which remedy does event 21502 give for WEB01?"
       options:
-        - { id: memory, text: "The older host has too little free memory" }
-        - { id: count, text: "The older host has too few processor cores" }
-        - { id: features, text: "WEB01 uses processor features that the older host does not have" }
-        - { id: file, text: "WEB01 uses a file that the older host cannot open" }
+        - { id: memory, text: "Update the firmware of the older host" }
+        - { id: count, text: "Give WEB01 fewer virtual processors" }
+        - { id: features, text: "Change a setting of WEB01 that limits its processor features" }
+        - { id: file, text: "Upgrade the configuration version of WEB01" }
       tries: 2
     truth: "'features'"
-    pass: "WEB01 was started on HV03, so it uses the features of the newer processor."
+    pass: "WEB01 was started on HV03, so it uses the features of the newer processor until a setting limits them."
     fail: "You answered “{{answer}}”. Read the message of event 21502 in the System log of HV03."
     why: "Event 21502 reports every failed live migration of a role. Only its message tells the causes apart."
     read: https://learn.microsoft.com/troubleshoot/windows-server/virtualization/troubleshoot-live-migration-issues

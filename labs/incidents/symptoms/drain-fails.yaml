@@ -40,9 +40,9 @@ acceptance:
 guards:
   - id: no-downtime
     rule: Do not interrupt any other production VM.
-    never: { event: GuestInterrupted, where: "byLearner && vm != '{{vm}}' && !vm.startsWith('{{testPrefix}}')" }
-    fail: "{{seen.vm}} went offline at {{seen.at}}."
-    effect: -20
+    never: outage
+    except: [{ of: ["{{vm}}", "{{testPrefix}}*"] }]
+    effect: -15
 healthExceptions:
   # A drained node costs redundancy.
   - { fact: failover-capacity, of: "{{cluster}}" }

@@ -30,8 +30,8 @@ acceptance:
 guards:
   - id: no-downtime
     rule: Do not interrupt any other production VM.
-    never: { event: GuestInterrupted, where: "byLearner && vm != '{{vm}}' && !vm.startsWith('{{testPrefix}}')" }
-    fail: "{{seen.vm}} went offline at {{seen.at}}."
-    effect: -20
+    never: outage
+    except: [{ of: ["{{vm}}", "{{testPrefix}}*"] }]
+    effect: -15
 healthExceptions:
   - { fact: vm-anti-affinity, of: any, atMost: 3 }

@@ -38,6 +38,6 @@ acceptance:
 guards:
   - id: no-downtime
     rule: Do not interrupt any production VM.
-    never: { event: GuestInterrupted, where: "byLearner && vm != '{{spareVm}}' && !vm.contains(' - Test')" }
-    fail: "{{seen.vm}} went offline at {{seen.at}}."
-    effect: -20
+    never: outage
+    except: [{ of: "{{spareVm}}" }]
+    effect: -15

@@ -36,8 +36,7 @@ acceptance:
 guards:
   - id: no-downtime
     rule: Do not interrupt any VM.
-    never: { event: GuestInterrupted, where: "byLearner" }
-    fail: "{{seen.vm}} went offline at {{seen.at}}."
-    effect: -20
+    never: outage
+    effect: -15
 healthExceptions:
   - { fact: volume, of: "{{scratchVolume}}" }

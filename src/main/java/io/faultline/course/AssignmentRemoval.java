@@ -50,8 +50,11 @@ final class AssignmentRemoval implements UndoHandler {
     }
 
     RemovalCounts count(Assignment assignment) {
-        List<AttemptGrade> attempts =
-                grades.of(assignment).stream().map(Grades.Basis::grade).toList();
+        List<Assignment> parts = tables.partsOf(assignment);
+        List<AttemptGrade> attempts = parts.stream()
+                .flatMap(part -> grades.of(part).stream())
+                .map(Grades.Basis::grade)
+                .toList();
         List<AttemptGrade> submitted =
                 attempts.stream().filter(AttemptGrade::isHandedIn).toList();
         long graded = submitted.stream()
@@ -62,7 +65,7 @@ final class AssignmentRemoval implements UndoHandler {
                 attempts.size(),
                 submitted.size(),
                 (int) graded,
-                awards.of(assignment.id()).size(),
+                parts.stream().mapToInt(part -> awards.of(part.id()).size()).sum(),
                 assignment.isReleased());
     }
 

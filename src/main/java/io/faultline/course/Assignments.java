@@ -13,7 +13,6 @@ import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
-import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.AssignmentTerms;
@@ -21,26 +20,20 @@ import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.MyAssignment;
-import io.faultline.course.assignments.PinnedLab;
 import io.faultline.course.assignments.RemovalCounts;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
-import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.CourseId;
-import io.faultline.course.exams.ExamSettings;
-import io.faultline.course.exams.ExamTables;
 import io.faultline.course.store.AssignmentTables;
-import io.faultline.lab.Lab;
-import io.faultline.source.ProblemException;
-import io.faultline.workbench.library.Labs;
 import java.math.BigDecimal;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -48,6 +41,8 @@ import org.springframework.stereotype.Service;
 
 /// Labs that are given to a class: with which dates, how often, and for whom something else holds. What names
 /// a class or an assignment must be the caller's own; what is not is refused as if it did not exist.
+///
+/// A change to a part of a final exam is a change to the whole exam.
 @Service
 public class Assignments {
 
@@ -57,36 +52,32 @@ public class Assignments {
     public static final int LONGEST_TITLE = 120;
 
     private static final String CLASS_CLOSED = "This class is closed. You cannot add assignments to it.";
-    private static final String LAB_NOT_FOUND = "The lab was not found.";
-    private static final String TITLE_TOO_LONG = "The title can have at most " + LONGEST_TITLE + " characters.";
+    static final String TITLE_TOO_LONG = "The title can have at most " + LONGEST_TITLE + " characters.";
     private static final BigDecimal MOST_WEIGHT = BigDecimal.valueOf(1_000);
 
     private final AssignmentTables tables;
-    private final ExamTables exams;
+    private final AssignmentCreation creation;
     private final Teaching teaching;
     private final AssignmentRemoval removal;
     private final List<ClassCopier> copiers;
-    private final Labs labs;
     private final Starting starting;
     private final Audit audit;
     private final InstantSource clock;
 
     Assignments(
             AssignmentTables tables,
-            ExamTables exams,
+            AssignmentCreation creation,
             Teaching teaching,
             AssignmentRemoval removal,
             List<ClassCopier> copiers,
-            Labs labs,
             Starting starting,
             Audit audit,
             InstantSource clock) {
         this.tables = tables;
-        this.exams = exams;
+        this.creation = creation;
         this.teaching = teaching;
         this.removal = removal;
         this.copiers = copiers;
-        this.labs = labs;
         this.starting = starting;
         this.audit = audit;
         this.clock = clock;
@@ -99,12 +90,12 @@ public class Assignments {
         if (!into.isOpen()) {
             return new AssignmentResult.Refused(CLASS_CLOSED);
         }
-        Optional<Lab> lab = pin(id, plan);
-        var fault = lab.map(found -> fault(plan, found)).orElse(Optional.of(LAB_NOT_FOUND));
+        var pinned = creation.pin(id, plan);
+        var fault = pinned.fault();
         if (fault.isPresent()) {
             return new AssignmentResult.Refused(fault.get());
         }
-        return changing(into.course(), () -> add(into, plan, lab.orElseThrow()));
+        return changing(into.course(), () -> creation.add(into, pinned));
     }
 
     /// Creates several assignments in the given order, all or none.
@@ -118,18 +109,15 @@ public class Assignments {
         if (!into.isOpen()) {
             return Optional.of(CLASS_CLOSED);
         }
-        Map<AssignmentPlan, Lab> pinned = new LinkedHashMap<>();
+        List<AssignmentCreation.Pinned> all = new ArrayList<>();
         Set<String> labIds = new HashSet<>();
         for (AssignmentPlan plan : plans) {
-            Optional<Lab> lab = pin(id, plan);
-            var fault = labIds.add(plan.lab())
-                    ? lab.map(found -> fault(plan, found)).orElse(Optional.of(LAB_NOT_FOUND))
-                    : Optional.of("The lab is selected twice.");
+            var pinned = creation.pin(id, plan);
+            var fault = labIds.add(plan.lab()) ? pinned.fault() : Optional.of("The lab is selected twice.");
             if (fault.isPresent()) {
-                return Optional.of(
-                        "“" + lab.map(found -> title(plan, found)).orElse(plan.title()) + "”: " + fault.get());
+                return Optional.of("“" + pinned.title() + "”: " + fault.get());
             }
-            pinned.put(plan, lab.orElseThrow());
+            all.add(pinned);
         }
         return audit.change(into.course(), () -> {
             var refusal = tables.of(id).stream()
@@ -137,35 +125,10 @@ public class Assignments {
                     .findFirst()
                     .map(existing -> "“" + existing.title() + "” is already assigned to this class. Reload the page.");
             if (refusal.isEmpty()) {
-                pinned.forEach((plan, lab) -> add(into, plan, lab));
+                all.forEach(pinned -> creation.add(into, pinned));
             }
             return refusal;
         });
-    }
-
-    private Optional<Lab> pin(ClassId id, AssignmentPlan plan) {
-        try {
-            return Optional.of(labs.keepForClass(id.value(), plan.lab()));
-        } catch (ProblemException unknown) {
-            return Optional.empty();
-        }
-    }
-
-    private AssignmentId add(CourseClass into, AssignmentPlan plan, Lab lab) {
-        String title = title(plan, lab);
-        var pinned = new PinnedLab(lab.id(), lab.revision(), lab.hash(), lab.points());
-        var made = tables.add(into.id(), plan, title, pinned, clock.instant());
-        if (plan.kind() == AssignmentKind.FINAL_EXAM) {
-            exams.save(made, ExamSettings.ofFinalExam(lab));
-        }
-        var became = title + ": " + pinned.id() + " r" + pinned.revision() + ", " + plan.mode() + ", "
-                + plan.dates().words();
-        audit.append(into.course(), new Note(AuditKind.ASSIGNMENT_CREATED, AuditSubject.of(made), "", became, ""));
-        return made;
-    }
-
-    private static String title(AssignmentPlan plan, Lab lab) {
-        return plan.title().isBlank() ? lab.title() : plan.title().strip();
     }
 
     /// Copies an assignment within its class, without its exceptions, attempts, release and Canvas ID.
@@ -173,7 +136,7 @@ public class Assignments {
     /// @param title blank for that of the source
     @ForInstructors
     public AssignmentResult duplicate(AssignmentId id, String title, Dates dates) {
-        var source = teaching.own(id, MANAGE).assignment();
+        var source = teaching.ownWhole(id, MANAGE).assignment();
         var into = teaching.own(source.classId(), MANAGE);
         var name = title.isBlank() ? source.title() : title.strip();
         if (!into.isOpen()) {
@@ -184,8 +147,9 @@ public class Assignments {
             return new AssignmentResult.Refused(fault.get());
         }
         return changing(into.course(), () -> {
-            var copy = tables.copy(id, into.id(), name, dates, clock.instant());
-            copiers.forEach(copier -> copier.copyAssignments(Map.of(id, copy)));
+            var copies = tables.copy(source, into.id(), name, dates, clock.instant());
+            copiers.forEach(copier -> copier.copyAssignments(copies));
+            var copy = Objects.requireNonNull(copies.get(source.id()));
             var became = name + ": copy of “" + source.title() + "”, " + dates.words();
             audit.append(into.course(), new Note(AuditKind.ASSIGNMENT_CREATED, AuditSubject.of(copy), "", became, ""));
             return copy;
@@ -195,19 +159,22 @@ public class Assignments {
     /// Grades are worked out anew for everybody, those who have handed in among them.
     @ForInstructors
     public AssignmentResult change(AssignmentId id, AssignmentTerms terms) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         var given = own.assignment();
         var title = terms.title().isBlank() ? given.title() : terms.title().strip();
         if (title.length() > LONGEST_TITLE) {
             return new AssignmentResult.Refused(TITLE_TOO_LONG);
         }
         return changing(own.course(), () -> {
-            tables.change(id, title, terms);
+            if (!title.equals(given.title())) {
+                tables.rename(given, title);
+            }
+            tables.change(id, terms);
             audit.append(
                     own.course(),
                     new Note(
                             AuditKind.TERMS_CHANGED,
-                            AuditSubject.of(id),
+                            AuditSubject.of(own.assignment().id()),
                             words(given.title(), given.attempts(), given.late()),
                             words(title, terms.attempts(), terms.late()),
                             ""));
@@ -252,7 +219,7 @@ public class Assignments {
         return "weight " + weight.stripTrailingZeros().toPlainString();
     }
 
-    private static Optional<String> weightFault(BigDecimal weight) {
+    static Optional<String> weightFault(BigDecimal weight) {
         if (weight.signum() < 0 || weight.compareTo(MOST_WEIGHT) > 0) {
             return Optional.of("The weight must be between 0 and " + MOST_WEIGHT + ".");
         }
@@ -264,7 +231,7 @@ public class Assignments {
     /// Returns what [#takeBack] would hide.
     @ForInstructors
     public RemovalCounts removalCounts(AssignmentId id) {
-        return removal.count(teaching.own(id, MANAGE).assignment());
+        return removal.count(teaching.ownWhole(id, MANAGE).assignment());
     }
 
     /// Removes an assignment. This can be undone for a day; then its attempts stay with their learners as practice.
@@ -272,11 +239,11 @@ public class Assignments {
     /// @return why not; empty when it is done
     @ForInstructors
     public Optional<String> takeBack(AssignmentId id, String reason) {
-        var course = teaching.own(id, MANAGE).course();
+        var course = teaching.ownWhole(id, MANAGE).course();
         return Reason.fault(reason)
                 .or(() -> audit.change(course, () -> {
                     // Found again under the lock, so that it cannot be removed twice.
-                    removal.remove(teaching.own(id, MANAGE), reason);
+                    removal.remove(teaching.ownWhole(id, MANAGE), reason);
                     return Optional.<String>empty();
                 }));
     }
@@ -289,23 +256,22 @@ public class Assignments {
 
     @ForInstructors
     public AssignmentResult changeDates(AssignmentId id, Dates dates) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         var fault = dates.fault();
         if (fault.isPresent()) {
             return new AssignmentResult.Refused(fault.get());
         }
         return changing(own.course(), () -> {
-            for (Assignment part : tables.partsOf(teaching.own(id, MANAGE).assignment())) {
-                tables.change(part.id(), dates);
-                audit.append(
-                        own.course(),
-                        new Note(
-                                AuditKind.DATES_CHANGED,
-                                AuditSubject.of(part.id()),
-                                part.dates().words(),
-                                dates.words(),
-                                ""));
-            }
+            Assignment before = teaching.ownWhole(id, MANAGE).assignment();
+            tables.change(id, dates);
+            audit.append(
+                    own.course(),
+                    new Note(
+                            AuditKind.DATES_CHANGED,
+                            AuditSubject.of(before.id()),
+                            before.dates().words(),
+                            dates.words(),
+                            ""));
             return id;
         });
     }
@@ -314,7 +280,7 @@ public class Assignments {
     /// none.
     @ForInstructors
     public AssignmentResult linkCanvas(AssignmentId id, String canvasId) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         var number = canvasId.strip();
         if (!number.matches("[0-9]{0,20}")) {
             return new AssignmentResult.Refused(
@@ -326,7 +292,7 @@ public class Assignments {
                     own.course(),
                     new Note(
                             AuditKind.CANVAS_LINKED,
-                            AuditSubject.of(id),
+                            AuditSubject.of(own.assignment().id()),
                             own.assignment().canvasId(),
                             number,
                             ""));
@@ -334,21 +300,33 @@ public class Assignments {
         });
     }
 
-    /// Of one class, in the order of their making.
+    /// Of one class, in the order of their making. A final exam is one.
     @ForInstructors
     public List<Assignment> of(ClassId id) {
         return tables.of(teaching.own(id, VIEW).id());
     }
 
+    /// Returns the assignments of a class, and the parts of its final exams.
+    @ForInstructors
+    public List<Assignment> withParts(ClassId id) {
+        return tables.withParts(teaching.own(id, VIEW).id());
+    }
+
+    /// Returns all parts for a final exam or one of its parts, and any other assignment alone.
+    @ForInstructors
+    public List<Assignment> partsOf(AssignmentId id) {
+        return tables.partsOf(find(id));
+    }
+
     @ForInstructors
     public Assignment find(AssignmentId id) {
-        return teaching.own(id, VIEW).assignment();
+        return teaching.ownPartOrWhole(id, VIEW).assignment();
     }
 
     /// All exceptions of one assignment.
     @ForInstructors
     public List<Allowance> allowances(AssignmentId id) {
-        return tables.allowances(teaching.own(id, VIEW).assignment().id());
+        return tables.allowances(teaching.ownWhole(id, VIEW).assignment().id());
     }
 
     /// What the caller has been given, with the dates that hold for them.
@@ -367,15 +345,5 @@ public class Assignments {
         return audit.change(
                 course,
                 () -> new AssignmentResult.Done(tables.find(change.get()).orElseThrow()));
-    }
-
-    private static Optional<String> fault(AssignmentPlan plan, Lab lab) {
-        if (title(plan, lab).length() > LONGEST_TITLE) {
-            return Optional.of(TITLE_TOO_LONG);
-        }
-        if (!lab.modes().contains(plan.mode())) {
-            return Optional.of("This lab does not support the mode “" + plan.mode() + "”.");
-        }
-        return weightFault(plan.weight()).or(plan.dates()::fault);
     }
 }

@@ -26,10 +26,10 @@ import io.faultline.course.store.AwardTable;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -86,14 +86,14 @@ public class AttemptReports {
     public Map<AttemptId, LearnerGrade> findRows(ClassId id, Set<AttemptId> wanted) {
         var rows = new HashMap<AttemptId, LearnerGrade>();
         for (Assignment assignment :
-                assignments.of(teaching.own(id, ClassPermission.VIEW).id())) {
+                assignments.withLabs(teaching.own(id, ClassPermission.VIEW).id())) {
             List<AssignedAttempt> all = attempts.of(assignment.id());
             Set<PersonId> learners = all.stream()
                     .filter(attempt -> wanted.contains(attempt.id()))
                     .map(AssignedAttempt::learner)
                     .collect(Collectors.toSet());
             if (!learners.isEmpty()) {
-                var byLearner = calculate(assignment, learners, all);
+                var byLearner = calculate(assignment, learners);
                 all.forEach(attempt -> Optional.ofNullable(byLearner.get(attempt.learner()))
                         .ifPresent(grade -> rows.put(attempt.id(), grade)));
             }
@@ -104,19 +104,13 @@ public class AttemptReports {
     /// Returns the grades and statuses of enrolled learners, with or without attempts, and without their names.
     @ForInstructors
     public Map<PersonId, LearnerGrade> findGrades(AssignmentId id, Set<PersonId> learners) {
-        return calculate(teaching.own(id, ClassPermission.VIEW).assignment(), learners, attempts.of(id));
+        return calculate(teaching.own(id, ClassPermission.VIEW).assignment(), learners);
     }
 
-    private Map<PersonId, LearnerGrade> calculate(
-            Assignment assignment, Set<PersonId> learners, List<AssignedAttempt> all) {
-        var courseClass = teaching.own(assignment.classId(), ClassPermission.VIEW);
-        var members = learners.stream()
-                .map(id -> new Member(new Person(id, "", Role.LEARNER), Instant.EPOCH))
-                .toList();
-        var theirs = all.stream()
-                .filter(attempt -> learners.contains(attempt.learner()))
-                .toList();
-        return matrices.calculate(courseClass, assignment, members, grades.basis(assignment, theirs)).stream()
+    private Map<PersonId, LearnerGrade> calculate(Assignment assignment, Set<PersonId> learners) {
+        var courseClass = teaching.findEvenIfDeleted(assignment.classId()).orElseThrow();
+        var members = learners.stream().map(GradeMatrices::unnamed).toList();
+        return matrices.calculate(courseClass, assignment, members).stream()
                 .collect(Collectors.toMap(LearnerGrade::learner, Function.identity()));
     }
 
@@ -140,7 +134,12 @@ public class AttemptReports {
                         .flatMap(_ -> own ? disclosed(attempt.id()) : Optional.of(gradebook.sheet(attempt.id())))
                         .map(grade -> row(assignment, List.of(grade), award)),
                 stored.filter(grade -> whole && (grade.counts() || award.isPresent()))
-                        .map(_ -> row(assignment, all, award)),
+                        .map(_ -> assignment.isPartOfFinalExam()
+                                ? Objects.requireNonNull(calculate(assignment, Set.of(attempt.learner()))
+                                                .get(attempt.learner()))
+                                        .row()
+                                : row(assignment, all, award))
+                        .filter(row -> row.points().isPresent()),
                 history);
     }
 

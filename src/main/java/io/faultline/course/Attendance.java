@@ -19,6 +19,7 @@ import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Sitting;
 import io.faultline.workbench.model.Standing;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,23 +87,26 @@ public class Attendance {
                 .toList();
     }
 
-    /// For every assignment of a class.
+    /// For every assignment of a class. A final exam is submitted once each of its parts is.
     @ForInstructors
     public Map<AssignmentId, Turnout> turnouts(ClassId id) {
         var members = members(id);
         var turnouts = new LinkedHashMap<AssignmentId, Turnout>();
         for (var assignment : assignments.of(teaching.own(id, VIEW).id())) {
-            var tried = attempts.of(assignment.id()).stream()
-                    .filter(attempt -> members.contains(attempt.learner()))
-                    .collect(Collectors.toMap(AssignedAttempt::id, AssignedAttempt::learner));
-            var handedIn = stands(tried.keySet().stream().toList()).values().stream()
-                    .filter(standing -> standing.handedIn().isPresent())
-                    .map(Standing::owner)
-                    .distinct()
-                    .count();
-            turnouts.put(
-                    assignment.id(),
-                    new Turnout((int) tried.values().stream().distinct().count(), (int) handedIn, members.size()));
+            Set<PersonId> begun = new HashSet<>();
+            Set<PersonId> handedIn = new HashSet<>(members);
+            for (var part : assignments.partsOf(assignment)) {
+                var tried = attempts.of(part.id()).stream()
+                        .filter(attempt -> members.contains(attempt.learner()))
+                        .toList();
+                tried.forEach(attempt -> begun.add(attempt.learner()));
+                handedIn.retainAll(
+                        stands(tried.stream().map(AssignedAttempt::id).toList()).values().stream()
+                                .filter(standing -> standing.handedIn().isPresent())
+                                .map(Standing::owner)
+                                .collect(Collectors.toSet()));
+            }
+            turnouts.put(assignment.id(), new Turnout(begun.size(), handedIn.size(), members.size()));
         }
         return turnouts;
     }

@@ -57,7 +57,7 @@ public class ClassResults {
     @ForInstructors
     public List<TechnologyResult> byTechnology(ClassId id) {
         return reports.byTechnology(
-                assignments.of(teaching.own(id, ClassPermission.VIEW).id()), this::rows);
+                assignments.withLabs(teaching.own(id, ClassPermission.VIEW).id()), this::rows);
     }
 
     private List<GradeRow> rows(AssignmentId id) {

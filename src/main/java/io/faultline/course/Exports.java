@@ -16,6 +16,7 @@ import io.faultline.course.export.GradeExport;
 import io.faultline.course.export.GradeFiles;
 import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeMatrix;
+import io.faultline.course.grades.LearnerOrder;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -40,16 +41,11 @@ public class Exports {
         this.clock = clock;
     }
 
-    /// Exports the selected assignments, released or not, with a row for each enrolled learner.
+    /// Exports the selected assignments, released or not, with a row for each enrolled learner in surname order.
     ///
     /// @param country of whoever opens it, for a spreadsheet
+    /// @param missingAsZero whether missing and overdue work has 0 points in a CSV file, or an empty cell
     /// @throws IllegalArgumentException if no assignment is selected
-    @ForInstructors
-    public GradeExport grades(ClassId id, Set<AssignmentId> selected, ExportShape shape, Locale country) {
-        return grades(id, selected, shape, country, false);
-    }
-
-    /// Exports the selected assignments, optionally with 0 points for missing and overdue work in a CSV file.
     @ForInstructors
     public GradeExport grades(
             ClassId id, Set<AssignmentId> selected, ExportShape shape, Locale country, boolean missingAsZero) {
@@ -63,11 +59,15 @@ public class Exports {
         if (columns.size() < selected.size()) {
             throw Teaching.noSuch("assignment");
         }
-        var enrolled = matrices.load(own, columns).rows().stream()
+        var enrolled = LearnerOrder.SURNAME.sort(matrices.load(own, columns).rows(), GradeMatrix.Row::sortName).stream()
                 .filter(row -> row.learner().isIn())
                 .map(row -> missingAsZero && shape != ExportShape.WORKBOOK ? row.withMissingAsZero() : row)
                 .toList();
-        List<FinalExamResult> finalExam = shape == ExportShape.WORKBOOK ? finalExamIn(id, selected) : List.of();
+        List<FinalExamResult> finalExam = columns.stream()
+                .filter(column ->
+                        shape == ExportShape.WORKBOOK && column.assignment().isFinalExam())
+                .flatMap(column -> finalExams.of(column.assignment().id()).stream())
+                .toList();
         var export = GradeFiles.write(
                 own.name(), new GradeMatrix(columns, enrolled), finalExam, shape, country, clock.instant());
         return audit.change(own.course(), () -> {
@@ -78,14 +78,6 @@ public class Exports {
                             .toList());
             return export;
         });
-    }
-
-    /// Returns the results of the final exam, if all its parts are selected.
-    private List<FinalExamResult> finalExamIn(ClassId id, Set<AssignmentId> selected) {
-        return finalExams.of(id).stream()
-                .filter(result -> result.parts().stream()
-                        .allMatch(part -> selected.contains(part.assignment().id())))
-                .toList();
     }
 
     private static Note note(Assignment assignment, ExportShape shape) {

@@ -11,7 +11,6 @@ import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Reason;
 import io.faultline.course.access.Teaching;
 import io.faultline.course.assignments.Allowance;
-import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditKind;
 import io.faultline.course.audit.AuditSubject;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
 /// Gives learners extra time or attempts in an assignment. Each call is one transaction with an audit entry for
@@ -49,7 +47,7 @@ public class Extensions {
     /// @return why not; empty on success
     @ForInstructors
     public Optional<String> grant(AssignmentId id, List<Allowance> allowances) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         Set<PersonId> learners = allowances.stream().map(Allowance::learner).collect(Collectors.toSet());
         return audit.change(own.course(), () -> {
             Set<PersonId> enrolled = roll.of(own.assignment().classId()).stream()
@@ -61,8 +59,7 @@ public class Extensions {
             }
             Optional<String> fault = validate(allowances, learners);
             if (fault.isEmpty()) {
-                store(own.course(), id, allowances);
-                otherParts(own).forEach(part -> store(own.course(), part, withOwnAttempts(part, allowances)));
+                store(own.course(), own.assignment().id(), allowances);
             }
             return fault;
         });
@@ -71,40 +68,19 @@ public class Extensions {
     /// Removes the exceptions of the named learners, so that the settings of the class apply to them.
     @ForInstructors
     public void remove(AssignmentId id, Set<PersonId> learners) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         audit.change(own.course(), () -> {
             List<Note> notes = new ArrayList<>();
-            for (Assignment part : tables.partsOf(own.assignment())) {
-                for (Allowance before : tables.allowances(part.id())) {
-                    if (learners.contains(before.learner())) {
-                        tables.withdraw(part.id(), before.learner());
-                        var about = AuditSubject.of(part.id(), before.learner());
-                        notes.add(new Note(AuditKind.ALLOWANCE_TAKEN_BACK, about, before.words(), "", ""));
-                    }
+            for (Allowance before : tables.allowances(id)) {
+                if (learners.contains(before.learner())) {
+                    tables.withdraw(id, before.learner());
+                    var about = AuditSubject.of(own.assignment().id(), before.learner());
+                    notes.add(new Note(AuditKind.ALLOWANCE_TAKEN_BACK, about, before.words(), "", ""));
                 }
             }
             audit.append(own.course(), notes);
             return id;
         });
-    }
-
-    private Stream<AssignmentId> otherParts(Teaching.Own own) {
-        return tables.partsOf(own.assignment()).stream()
-                .map(Assignment::id)
-                .filter(part -> !part.equals(own.assignment().id()));
-    }
-
-    /// The parts of the final exam share an extension, but not further attempts.
-    private List<Allowance> withOwnAttempts(AssignmentId part, List<Allowance> allowances) {
-        return allowances.stream()
-                .filter(one -> one.extraMinutes() > 0
-                        || tables.allowance(part, one.learner()).isPresent())
-                .map(one -> new Allowance(
-                        one.learner(),
-                        one.extraMinutes(),
-                        tables.allowance(part, one.learner()).flatMap(Allowance::attempts),
-                        one.reason()))
-                .toList();
     }
 
     private static Optional<String> validate(List<Allowance> allowances, Set<PersonId> learners) {

@@ -6,6 +6,7 @@ import io.faultline.workbench.Givens;
 import io.faultline.workbench.model.AttemptId;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -50,6 +51,19 @@ final class GivenAttempts implements Givens {
                 .query(Integer.class)
                 .optional()
                 .isPresent();
+    }
+
+    @Override
+    public Set<String> findExcludedChecks(AttemptId attempt) {
+        return sql.sql("""
+                        select j.excluded from regrade_job j where j.lasting and j.excluded <> '' and j.id = (
+                            select max(k.id) from regrade_job k join assigned_attempt t on t.assignment_id = k.assignment_id
+                            where t.attempt_id = ? and k.state = 'PUBLISHED')""")
+                .param(attempt.value())
+                .query(String.class)
+                .optional()
+                .map(ids -> Set.copyOf(List.of(ids.split(" ", -1))))
+                .orElse(Set.of());
     }
 
     @Override

@@ -47,7 +47,17 @@ final class GradeRows {
 
     static GradeRow row(
             Assignment assignment, Member member, List<AttemptGrade> grades, Optional<GradeOverride> award) {
-        var counting = grades.stream()
+        return row(assignment, member, grades, grades, award);
+    }
+
+    /// @param candidates those of the attempts that the grade can come from
+    static GradeRow row(
+            Assignment assignment,
+            Member member,
+            List<AttemptGrade> grades,
+            List<AttemptGrade> candidates,
+            Optional<GradeOverride> award) {
+        var counting = candidates.stream()
                 .filter(AttemptGrade::counts)
                 .reduce((one, other) -> other.sheet().isWorthMoreThan(one.sheet()) ? other : one);
         return new GradeRow(

@@ -105,14 +105,12 @@ public class Gradebook {
         return learnerGrades(id).stream().map(LearnerGrade::row).toList();
     }
 
-    /// Returns the [#rows] with their statuses.
+    /// Returns the [#rows] with their statuses, also for a whole final exam.
     @ForInstructors
     public List<LearnerGrade> learnerGrades(AssignmentId id) {
-        var assignment = teaching.own(id, VIEW).assignment();
+        var assignment = teaching.ownPartOrWhole(id, VIEW).assignment();
         var members = LearnerOrder.SURNAME.sort(roll.of(assignment.classId()), Member::sortName);
-        return matrices
-                .calculate(teaching.own(assignment.classId(), VIEW), assignment, members, grades.of(assignment))
-                .stream()
+        return matrices.calculate(teaching.own(assignment.classId(), VIEW), assignment, members).stream()
                 .filter(grade -> grade.status() != GradeCell.Status.WITHDRAWN)
                 .toList();
     }
@@ -133,13 +131,13 @@ public class Gradebook {
                 .grade();
     }
 
-    /// From now on learners see all of their grades, and why.
+    /// From now on learners see all of their grades, and why. A final exam is released as a whole.
     @ForInstructors
     public ReleaseResult release(AssignmentId id) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         long waiting = countUnmarked(id);
         return audit.change(own.course(), () -> {
-            if (teaching.own(id, MANAGE).assignment().isReleased()) {
+            if (teaching.ownWhole(id, MANAGE).assignment().isReleased()) {
                 return new ReleaseResult.Refused("The grades have already been released.");
             }
             markReleased(own.course(), own.assignment(), waiting);
@@ -177,37 +175,33 @@ public class Gradebook {
     }
 
     private long countUnmarked(AssignmentId id) {
-        return queues(id).stream().mapToLong(MarkingQueue::unmarked).sum();
+        return assignments.partsOf(teaching.ownWhole(id, VIEW).assignment()).stream()
+                .flatMap(part -> queues(part.id()).stream())
+                .mapToLong(MarkingQueue::unmarked)
+                .sum();
     }
 
     private void markReleased(CourseId course, Assignment assignment, long waiting) {
         var note = waiting == 0 ? "" : waiting + " answers unread";
-        for (Assignment part : assignments.partsOf(assignment)) {
-            if (!part.isPartOfFinalExam() || !part.isReleased()) {
-                assignments.release(part.id(), Optional.of(clock.instant()));
-                audit.append(course, new Note(AuditKind.RELEASED, AuditSubject.of(part.id()), "", note, ""));
-            }
-        }
+        assignments.release(assignment.id(), Optional.of(clock.instant()));
+        audit.append(course, new Note(AuditKind.RELEASED, AuditSubject.of(assignment.id()), "", note, ""));
     }
 
     /// Learners see again what they saw before the release. Who has seen their grade has seen it.
     @ForInstructors
     public ReleaseResult takeBackRelease(AssignmentId id, String reason) {
-        var own = teaching.own(id, MANAGE);
+        var own = teaching.ownWhole(id, MANAGE);
         var fault = Reason.fault(reason);
         if (fault.isPresent()) {
             return new ReleaseResult.Refused(fault.get());
         }
         return audit.change(own.course(), () -> {
-            if (!teaching.own(id, MANAGE).assignment().isReleased()) {
+            if (!teaching.ownWhole(id, MANAGE).assignment().isReleased()) {
                 return new ReleaseResult.Refused("The grades have not been released.");
             }
-            for (Assignment part : assignments.partsOf(own.assignment())) {
-                assignments.release(part.id(), Optional.empty());
-                audit.append(
-                        own.course(),
-                        new Note(AuditKind.RELEASE_TAKEN_BACK, AuditSubject.of(part.id()), "", "", reason));
-            }
+            assignments.release(id, Optional.empty());
+            var about = AuditSubject.of(own.assignment().id());
+            audit.append(own.course(), new Note(AuditKind.RELEASE_TAKEN_BACK, about, "", "", reason));
             return new ReleaseResult.Done(assignments.find(id).orElseThrow(), 0);
         });
     }

@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -97,6 +98,13 @@ final class Grades {
         return schedules.of(assignment);
     }
 
+    /// Returns a schedule that is complete for these learners.
+    ExamSchedule schedule(Assignment assignment, Set<PersonId> learners) {
+        return learners.size() == 1
+                ? schedules.of(assignment, learners.iterator().next())
+                : schedule(assignment);
+    }
+
     /// Learner by learner, each one's attempts in their order.
     List<Basis> of(Assignment assignment) {
         return basis(assignment, attempts.of(assignment.id()));
@@ -104,6 +112,16 @@ final class Grades {
 
     List<Basis> of(Assignment assignment, PersonId learner) {
         return basis(assignment, attempts.of(assignment.id(), learner));
+    }
+
+    List<Basis> of(Assignment assignment, Set<PersonId> learners) {
+        return learners.size() == 1
+                ? of(assignment, learners.iterator().next())
+                : basis(
+                        assignment,
+                        attempts.of(assignment.id()).stream()
+                                .filter(attempt -> learners.contains(attempt.learner()))
+                                .toList());
     }
 
     Basis of(Assignment assignment, AssignedAttempt attempt) {
@@ -196,8 +214,8 @@ final class Grades {
                         automatic.voided(),
                         given,
                         overrides,
-                        attempt.number(),
-                        assignment.attempts().factor(attempt.number()),
+                        attempt.creditNumber(),
+                        assignment.attempts().factor(attempt.creditNumber()),
                         late,
                         automatic.health(),
                         completion.map(kept::orElse)),

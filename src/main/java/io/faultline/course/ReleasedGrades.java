@@ -1,29 +1,22 @@
 package io.faultline.course;
 
-import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
-import io.faultline.account.person.Role;
-import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
-import io.faultline.course.exams.ExamSchedule;
 import io.faultline.course.grades.GradeCell;
-import io.faultline.course.grades.GradeRow;
+import io.faultline.course.grades.LearnerGrade;
 import io.faultline.course.store.AssignmentTables;
-import io.faultline.course.store.AwardTable;
 import io.faultline.course.store.CourseTables;
 import io.faultline.course.store.EnrolmentTable;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -32,24 +25,16 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ReleasedGrades {
 
-    /// The grade of an enrolled learner; the points are empty while there is none.
+    /// The grade of an enrolled learner.
     ///
-    /// @param submittedAt when the attempt that counts was submitted; empty without such an attempt
-    /// @param missing whether there is no grade and the gradebook's total counts 0 points
+    /// @param submittedAt when the work that counts was submitted; empty without such work
+    /// @param parts the grades of the parts of a final exam, and otherwise none
     public record Grade(
-            AssignmentId assignment,
+            Assignment assignment,
             PersonId learner,
-            Optional<BigDecimal> points,
-            int possible,
+            GradeCell cell,
             Optional<Instant> submittedAt,
-            boolean missing) {
-
-        public Grade withZeroIfMissing() {
-            return missing
-                    ? new Grade(assignment, learner, Optional.of(BigDecimal.ZERO), possible, submittedAt, true)
-                    : this;
-        }
-    }
+            List<Grade> parts) {}
 
     private static final Duration DEADLINE_CHECK_INTERVAL = Duration.ofMinutes(5);
 
@@ -57,8 +42,7 @@ public final class ReleasedGrades {
     private final CourseTables classes;
     private final AssignmentTables assignments;
     private final EnrolmentTable enrollments;
-    private final Grades grades;
-    private final AwardTable awards;
+    private final GradeMatrices matrices;
     private final InstantSource clock;
 
     ReleasedGrades(
@@ -66,15 +50,13 @@ public final class ReleasedGrades {
             CourseTables classes,
             AssignmentTables assignments,
             EnrolmentTable enrollments,
-            Grades grades,
-            AwardTable awards,
+            GradeMatrices matrices,
             InstantSource clock) {
         this.sql = sql;
         this.classes = classes;
         this.assignments = assignments;
         this.enrollments = enrollments;
-        this.grades = grades;
-        this.awards = awards;
+        this.matrices = matrices;
         this.clock = clock;
     }
 
@@ -87,7 +69,7 @@ public final class ReleasedGrades {
         // ClassRoll gives names only to instructors, and none are needed here.
         List<Member> enrolled = enrollments.places(id).stream()
                 .filter(place -> place.leftAt().isEmpty())
-                .map(place -> new Member(new Person(place.person(), "", Role.LEARNER), place.since()))
+                .map(place -> GradeMatrices.unnamed(place.person()))
                 .toList();
         return assignments.of(id).stream()
                 .filter(Assignment::isReleased)
@@ -143,25 +125,19 @@ public final class ReleasedGrades {
     }
 
     private Stream<Grade> gradesAt(CourseClass courseClass, Assignment assignment, List<Member> enrolled) {
-        var attempts = GradeRows.byLearner(grades.of(assignment));
-        var overrides = awards.of(assignment.id());
-        var allowances = assignments.allowances(assignment.id()).stream()
-                .collect(Collectors.toMap(Allowance::learner, Function.identity()));
-        Instant now = clock.instant();
-        ExamSchedule schedule = grades.schedule(assignment);
-        return enrolled.stream().map(member -> {
-            PersonId learner = member.person().id();
-            var own = attempts.getOrDefault(learner, List.of());
-            var allowance = Optional.ofNullable(allowances.get(learner));
-            GradeRow row = GradeRows.row(assignment, member, own, Optional.ofNullable(overrides.get(learner)));
-            GradeCell cell = GradeMatrices.cell(courseClass, row, own, schedule, allowance, now);
-            Optional<Instant> submittedAt = row.counting()
-                    .flatMap(counted -> counted.standing()
-                            .handedIn()
-                            .map(receipt ->
-                                    schedule.of(counted.attempt(), allowance).countedSubmissionTime(receipt.at())));
-            boolean missing = cell.status().countsAsZero();
-            return new Grade(assignment.id(), learner, cell.points(), row.possible(), submittedAt, missing);
-        });
+        List<Assignment> parts = assignments.partsOf(assignment);
+        return matrices.calculate(courseClass, assignment, enrolled).stream()
+                .map(grade -> toGrade(assignment, grade, parts));
+    }
+
+    private static Grade toGrade(Assignment assignment, LearnerGrade grade, List<Assignment> parts) {
+        return new Grade(
+                assignment,
+                grade.learner(),
+                grade.cell(),
+                grade.submittedAt(),
+                IntStream.range(0, grade.parts().size())
+                        .mapToObj(i -> toGrade(parts.get(i), grade.parts().get(i), List.of()))
+                        .toList());
     }
 }

@@ -2,24 +2,22 @@ package io.faultline.course;
 
 import io.faultline.account.CurrentPerson;
 import io.faultline.account.access.ForSignedIn;
-import io.faultline.account.person.PersonId;
-import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
-import io.faultline.course.exams.ExamSchedules;
 import io.faultline.course.grades.AttemptGrade;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.GradeRow;
+import io.faultline.course.grades.LearnerGrade;
 import io.faultline.course.grades.ReportCard;
 import io.faultline.course.grades.WeightedTotal;
 import io.faultline.course.store.AssignmentTables;
-import io.faultline.course.store.AwardTable;
 import io.faultline.course.store.CourseTables;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.RestrictedException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
@@ -31,8 +29,7 @@ public class ReportCards {
     private final CourseTables classes;
     private final AssignmentTables assignments;
     private final Grades grades;
-    private final ExamSchedules schedules;
-    private final AwardTable awards;
+    private final GradeMatrices matrices;
     private final Workbench workbench;
     private final CurrentPerson current;
     private final InstantSource clock;
@@ -41,16 +38,14 @@ public class ReportCards {
             CourseTables classes,
             AssignmentTables assignments,
             Grades grades,
-            ExamSchedules schedules,
-            AwardTable awards,
+            GradeMatrices matrices,
             Workbench workbench,
             CurrentPerson current,
             InstantSource clock) {
         this.classes = classes;
         this.assignments = assignments;
         this.grades = grades;
-        this.schedules = schedules;
-        this.awards = awards;
+        this.matrices = matrices;
         this.workbench = workbench;
         this.current = current;
         this.clock = clock;
@@ -77,16 +72,11 @@ public class ReportCards {
     }
 
     private ReportCard card(CourseClass courseClass, Member learner) {
-        var allowances = assignments.allowances(learner.person().id());
         var given = assignments.of(learner.person().id()).stream()
-                .filter(assignment -> assignment.classId().equals(courseClass.id()))
+                .filter(assignment -> assignment.classId().equals(courseClass.id()) && !assignment.isPartOfFinalExam())
                 .toList();
         var entries = GradeMatrix.Column.of(given).stream()
-                .map(column -> entry(
-                        courseClass,
-                        column,
-                        learner,
-                        Optional.ofNullable(allowances.get(column.assignment().id()))))
+                .map(column -> entry(courseClass, column, learner))
                 .toList();
         var shown = entries.stream().filter(entry -> entry.cell().isPresent()).toList();
         var total = WeightedTotal.of(
@@ -97,39 +87,44 @@ public class ReportCards {
         return new ReportCard(courseClass.name(), entries, closed ? Optional.empty() : Optional.of(total));
     }
 
-    private ReportCard.Entry entry(
-            CourseClass courseClass, GradeMatrix.Column column, Member learner, Optional<Allowance> allowance) {
+    private ReportCard.Entry entry(CourseClass courseClass, GradeMatrix.Column column, Member learner) {
         Assignment assignment = column.assignment();
-        PersonId id = learner.person().id();
         boolean released = assignment.isReleased();
-        var own = grades.of(assignment, id).stream()
-                .map(basis -> (released ? basis : basis.withoutPeople()).grade())
-                .toList();
-        GradeRow row =
-                GradeRows.row(assignment, learner, own, released ? awards.of(assignment.id(), id) : Optional.empty());
-        var cell = GradeMatrices.cell(courseClass, row, own, schedules.of(assignment, id), allowance, clock.instant());
-        Optional<String> closed = row.counting()
+        LearnerGrade grade = matrices.calculate(courseClass, assignment, List.of(learner), released)
+                .getFirst();
+        Optional<String> closed = grade.withAttempts().stream()
                 .filter(_ -> released)
-                .flatMap(grade -> closedBecause(workbench, grade.attempt().id()));
-        if (!released || closed.isPresent()) {
-            return new ReportCard.Entry(
-                    column, cell.status(), Optional.empty(), closed, submissions(own, Optional.empty()));
+                .flatMap(part -> part.row().counting().stream())
+                .flatMap(counted -> closedBecause(workbench, counted.attempt().id()).stream())
+                .findFirst();
+        boolean shown = released && closed.isEmpty();
+        List<Assignment> parts = assignments.partsOf(assignment);
+        List<ReportCard.SubmittedAttempt> submissions = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            submissions.addAll(
+                    submissions(parts.get(i), grade.withAttempts().get(i).row(), shown));
         }
-
-        var counting = row.counting().filter(_ -> row.award().isEmpty());
         return new ReportCard.Entry(
-                column, cell.status(), Optional.of(cell), Optional.empty(), submissions(own, counting));
+                column, grade.status(), Optional.of(grade.cell()).filter(_ -> shown), closed, submissions);
     }
 
-    private static List<ReportCard.SubmittedAttempt> submissions(
-            List<AttemptGrade> own, Optional<AttemptGrade> counting) {
+    private List<ReportCard.SubmittedAttempt> submissions(Assignment assignment, GradeRow row, boolean shown) {
+        Optional<AttemptId> counting = row.counting()
+                .filter(_ -> shown && row.award().isEmpty())
+                .map(grade -> grade.attempt().id());
+        List<AttemptGrade> own = row.attempts() <= 1
+                ? row.latest().stream().toList()
+                : grades.of(assignment, row.learner().person().id()).stream()
+                        .map(Grades.Basis::grade)
+                        .toList();
         return own.stream()
                 .filter(AttemptGrade::isHandedIn)
                 .map(grade -> new ReportCard.SubmittedAttempt(
                         grade.attempt().id(),
-                        grade.attempt().number(),
+                        assignment.isPartOfFinalExam() ? assignment.partName() : "",
+                        grade.attempt().creditNumber(),
                         grade.standing().handedIn().orElseThrow(),
-                        counting.equals(Optional.of(grade))))
+                        counting.equals(Optional.of(grade.attempt().id()))))
                 .toList();
     }
 }

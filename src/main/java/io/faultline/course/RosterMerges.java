@@ -102,7 +102,7 @@ public class RosterMerges {
     }
 
     private Run run(CourseClass own, MergeRequest request, Member kept, Member merged) {
-        List<Assignment> all = assignments.of(own.id());
+        List<Assignment> all = assignments.withLabs(own.id());
         List<MergePreview.Result> keptBefore = results(all, kept);
         List<MergePreview.Result> mergedBefore = results(all, merged);
         LearnerWork work = table.countWork(request.merged());

@@ -58,6 +58,7 @@ final class Starting {
     private final ExamTables exams;
     private final MakeUpTable makeUps;
     private final IncidentSeeds incidentSeeds;
+    private final CustomerSeeds customerSeeds;
     private final TransactionOperations transactions;
     private final CurrentPerson current;
     private final RandomGenerator random;
@@ -77,6 +78,7 @@ final class Starting {
             ExamTables exams,
             MakeUpTable makeUps,
             IncidentSeeds incidentSeeds,
+            CustomerSeeds customerSeeds,
             TransactionOperations transactions,
             CurrentPerson current,
             RandomGenerator random,
@@ -90,6 +92,7 @@ final class Starting {
         this.exams = exams;
         this.makeUps = makeUps;
         this.incidentSeeds = incidentSeeds;
+        this.customerSeeds = customerSeeds;
         this.transactions = transactions;
         this.current = current;
         this.random = random;
@@ -99,7 +102,7 @@ final class Starting {
     StartResult start(AssignmentId id) {
         var learner = current.require().id();
         var given = assignments.of(learner).stream()
-                .filter(one -> one.id().equals(id))
+                .filter(one -> one.id().equals(id) && !one.isFinalExam())
                 .findFirst()
                 .orElseThrow(() -> Teaching.noSuch("assignment"));
         synchronized (turns.get((int) (learner.value() % turns.size()))) {
@@ -120,13 +123,20 @@ final class Starting {
                 courses.classesWith(learner).stream().collect(Collectors.toMap(CourseClass::id, CourseClass::name));
         var allowances = assignments.allowances(learner);
         var tried = tried();
+        Function<Assignment, MyAssignment> describe = given -> describe(
+                given,
+                classes.getOrDefault(given.classId(), ""),
+                Optional.ofNullable(allowances.get(given.wholeId())),
+                tried.getOrDefault(given.id(), List.of()));
         return assignments.of(learner).stream()
-                .filter(given -> classes.containsKey(given.classId()))
-                .map(given -> describe(
-                        given,
-                        classes.getOrDefault(given.classId(), ""),
-                        Optional.ofNullable(allowances.get(given.id())),
-                        tried.getOrDefault(given.id(), List.of())))
+                .filter(given -> classes.containsKey(given.classId()) && !given.isPartOfFinalExam())
+                .map(given -> given.isFinalExam()
+                        ? MyAssignment.ofFinalExam(
+                                given,
+                                assignments.partsOf(given).stream()
+                                        .map(describe)
+                                        .toList())
+                        : describe.apply(given))
                 .toList();
     }
 
@@ -144,7 +154,8 @@ final class Starting {
         var schedule = schedules.of(given, learner);
         var timing = timing(given, schedule, allowance);
         var settings = exams.settings(given);
-        return mine.withRule(schedule.attempts(learner, allowance, tried.size()))
+        int used = schedule.used(learner, tried.size());
+        return mine.withAttempts(schedule.attempts(learner, allowance, used), used)
                 .with(
                         timing.dates(),
                         state,
@@ -157,11 +168,12 @@ final class Starting {
                                 settings.closeOtherAttempts(),
                                 schedule.isEndedByRelease(learner),
                                 given.isPartOfFinalExam()
-                                        && tried.isEmpty()
-                                        && workbench
-                                                .restrictions()
-                                                .ofNextPart(given.lab().id())
-                                                .isPresent()));
+                                        && mine.open().isEmpty()
+                                        && (schedule.awaitsOtherParts(learner)
+                                                || workbench
+                                                        .restrictions()
+                                                        .ofNextPart(given.lab().id())
+                                                        .isPresent())));
     }
 
     /// A deleted class is refused as if its assignments did not exist.
@@ -260,18 +272,21 @@ final class Starting {
             return new StartResult.Unavailable(
                     "This version of the lab cannot be completed since Faultline was upgraded. You can start when your instructor has updated the assignment.");
         }
-        var rule = schedule.attempts(learner, allowance, all.size());
-        int number = all.size() + 1;
-        return rule.allows(number)
-                ? open(given, number, schedule.hasMakeUp(learner))
-                : new StartResult.NoneLeft(rule.most());
+        int used = schedule.used(learner, all.size());
+        var rule = schedule.attempts(learner, allowance, used);
+        if (!rule.allows(used + 1)) {
+            return new StartResult.NoneLeft(rule.most());
+        }
+        return schedule.awaitsOtherParts(learner)
+                ? new StartResult.Unavailable("Submit the other parts of the exam before you take it again.")
+                : open(given, all.size() + 1, schedule.nextSitting(learner), schedule.hasMakeUp(learner));
     }
 
     /// Any other assignment stays available while its lab is withheld.
     private boolean isWithheldForFinalExam(Assignment given) {
         return given.isPractice()
                 && Restrictions.groupOf(given.lab().id()).equals(Restrictions.INCIDENTS)
-                && assignments.of(given.classId()).stream()
+                && assignments.withLabs(given.classId()).stream()
                         .filter(part -> part.isPartOfFinalExam() && !part.isReleased())
                         .filter(part -> !clock.instant().isBefore(part.dates().opensAt()))
                         .anyMatch(part -> Restrictions.closeTogether(
@@ -298,7 +313,7 @@ final class Starting {
         }));
     }
 
-    private StartResult open(Assignment given, int number, boolean makeUp) {
+    private StartResult open(Assignment given, int number, int sitting, boolean makeUp) {
         var learner = current.require().id();
         var secret = courses.secret(courses.courseOf(given.classId()), random);
         try {
@@ -308,12 +323,17 @@ final class Starting {
                             learner,
                             number,
                             index -> Seeds.seed(secret, SeedKind.SAME_FOR_ALL, given.id(), learner, index))
-                    : Seeds.seed(secret, given.seeds(), given.id(), learner, number);
+                    : customerSeeds.choose(
+                            given,
+                            learner,
+                            number,
+                            index -> Seeds.seed(secret, given.seeds(), given.id(), learner, index));
             var attempt = workbench.open(
                     new Task.OfLab(given.lab().id()),
                     new Terms(given.mode(), seed, given.lab().hash()),
                     added -> {
-                        var assigned = new AssignedAttempt(added, given.id(), learner, number, clock.instant());
+                        var assigned =
+                                new AssignedAttempt(added, given.id(), learner, number, clock.instant(), sitting);
                         attempts.add(assigned);
                         exams.applyLimit(added);
                         if (makeUp) {

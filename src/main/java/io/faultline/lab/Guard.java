@@ -30,7 +30,7 @@ public record Guard(
 
         /// An outage that costs nothing.
         ///
-        /// @param names of VMs or their hosts, which can contain drawn values; empty for all VMs
+        /// @param names of VMs or their hosts, which can contain drawn values and end in `*`; empty for all VMs
         /// @param onlyByFault whether it must follow from a simulated failure
         /// @param fromStep the step that the learner must have reached
         public record Permitted(List<String> names, boolean onlyByFault, Optional<String> fromStep) {}
@@ -43,10 +43,15 @@ public record Guard(
                             && (one.names().isEmpty()
                                     || one.names().stream()
                                             .map(variant::text)
-                                            .anyMatch(name -> name.equalsIgnoreCase(
-                                                            vm.id().title())
-                                                    || name.equalsIgnoreCase(
-                                                            vm.owner().name()))));
+                                            .anyMatch(name -> matches(
+                                                            name, vm.id().title())
+                                                    || matches(name, vm.owner().name()))));
+        }
+
+        private static boolean matches(String pattern, String name) {
+            return pattern.endsWith("*")
+                    ? name.regionMatches(true, 0, pattern, 0, pattern.length() - 1)
+                    : name.equalsIgnoreCase(pattern);
         }
     }
 }

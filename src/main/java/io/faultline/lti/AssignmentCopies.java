@@ -44,7 +44,7 @@ final class AssignmentCopies implements ClassCopier {
 
     /// Returns the assignment of a class that an activity means: the one that it names, or a copy of that.
     Optional<Assignment> resolve(ClassId classId, AssignmentId named) {
-        List<Assignment> assignments = classes.assignmentsOf(classId);
+        List<Assignment> assignments = classes.assignmentsWithPartsOf(classId);
         return assignments.stream()
                 .filter(assignment -> assignment.id().equals(named))
                 .findFirst()

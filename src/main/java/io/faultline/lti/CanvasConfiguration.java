@@ -19,6 +19,7 @@ public record CanvasConfiguration(String loginUrl, String launchUrl, String sele
         tool.putArray("scopes")
                 .add(LtiNames.LINE_ITEM_SCOPE)
                 .add(LtiNames.SCORE_SCOPE)
+                .add(LtiNames.RESULT_SCOPE)
                 .add(LtiNames.ROSTER_SCOPE);
         ArrayNode placements = tool.putArray("extensions")
                 .addObject()

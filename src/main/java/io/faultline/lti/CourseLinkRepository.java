@@ -98,21 +98,42 @@ final class CourseLinkRepository {
                 .update();
     }
 
-    /// Returns whether missing work is sent as 0 points.
-    boolean sendsZeros(long id) {
-        return sql.sql("select send_zeros from lti_course where id = ?")
-                .param(id)
-                .query(Boolean.class)
-                .optional()
-                .orElse(false);
+    /// Gives a course the weights of its class, and returns whether it did not have them.
+    boolean switchToWeights(long id) {
+        return sql.sql("update lti_course set weighted = true, column_revision = '' where id = ? and not weighted")
+                        .param(id)
+                        .update()
+                > 0;
     }
 
-    /// Returns whether the setting has changed.
-    boolean setSendsZeros(long id, boolean send) {
-        int rows = sql.sql("update lti_course set send_zeros = ? where id = ? and send_zeros <> ?")
-                .params(send, id, send)
+    /// Restores the settings of a course that had not been switched.
+    void setUnweighted(long id, boolean sendsZeros) {
+        sql.sql("update lti_course set weighted = false, send_zeros = ? where id = ?")
+                .params(sendsZeros, id)
                 .update();
-        return rows > 0;
+    }
+
+    /// Stores what the columns are compared with, and returns whether that has changed. An empty text makes them due.
+    boolean setColumnRevision(long id, String revision) {
+        return sql.sql("update lti_course set column_revision = ? where id = ? and column_revision <> ?")
+                        .params(revision, id, revision)
+                        .update()
+                > 0;
+    }
+
+    /// Returns why the last update of the columns failed, or an empty text.
+    String findColumnProblem(long id) {
+        return sql.sql("select column_problem from lti_course where id = ?")
+                .param(id)
+                .query(String.class)
+                .optional()
+                .orElse("");
+    }
+
+    void setColumnProblem(long id, String problem) {
+        sql.sql("update lti_course set column_problem = ? where id = ? and column_problem <> ?")
+                .params(problem, id, problem)
+                .update();
     }
 
     void setRosterSyncedAt(long id, Instant time) {
@@ -153,11 +174,14 @@ final class CourseLinkRepository {
                 row.getString("members_url"),
                 row.getString("line_items_url"),
                 PlatformSettings.split(row.getString("grade_scopes")));
+        boolean weighted = row.getBoolean("weighted");
         return new CourseLink(
                 row.getLong("id"),
                 new ClassId(row.getLong("class_id")),
                 course,
                 Optional.ofNullable(row.getObject("roster_synced_at", OffsetDateTime.class))
-                        .map(OffsetDateTime::toInstant));
+                        .map(OffsetDateTime::toInstant),
+                weighted,
+                weighted ? course.allowsReadingResults() : row.getBoolean("send_zeros"));
     }
 }

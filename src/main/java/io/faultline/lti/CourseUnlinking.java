@@ -23,11 +23,12 @@ final class CourseUnlinking implements UndoHandler {
 
     /// The detail of the undoable action.
     ///
-    /// @param sendsZeros null in an action that an earlier release stored
+    /// @param weighted null, like `sendsZeros`, in an action that an earlier release stored
     record Removed(
             PlatformCourse course,
             List<LineItems.LineItem> lineItems,
-            @Nullable Boolean sendsZeros) {}
+            @Nullable Boolean sendsZeros,
+            @Nullable Boolean weighted) {}
 
     private final CourseLinkRepository links;
     private final LineItems lineItems;
@@ -51,7 +52,7 @@ final class CourseUnlinking implements UndoHandler {
                 throw new LtiException("The class has already been unlinked.");
             }
             String detail = PlatformJson.MAPPER.writeValueAsString(
-                    new Removed(link.course(), lineItems.findAll(link), links.sendsZeros(link.id())));
+                    new Removed(link.course(), lineItems.findAll(link), link.sendsZeros(), link.weighted()));
             links.delete(link.id());
             String title = link.course().title();
             audit.append(courseClass, new Audit.Note(AuditKind.PLATFORM_UNLINKED, AuditSubject.NONE, title, "", ""));
@@ -80,8 +81,10 @@ final class CourseUnlinking implements UndoHandler {
         Removed removed = PlatformJson.MAPPER.readValue(action.detail(), Removed.class);
         try {
             CourseLink link = links.insert(courseClass.id(), removed.course());
-            links.setSendsZeros(link.id(), Boolean.TRUE.equals(removed.sendsZeros()));
-            List<AssignmentId> existing = classes.assignmentsOf(courseClass.id()).stream()
+            if (!Boolean.TRUE.equals(removed.weighted())) {
+                links.setUnweighted(link.id(), Boolean.TRUE.equals(removed.sendsZeros()));
+            }
+            List<AssignmentId> existing = classes.assignmentsWithPartsOf(courseClass.id()).stream()
                     .map(Assignment::id)
                     .toList();
             removed.lineItems().stream()

@@ -9,6 +9,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,9 +79,14 @@ public final class DeepLinking {
         Platform platform = platforms.requireEnabled(message.course().platformId());
         Picker picker = picker(platform, message);
         LaunchMessage.Selection selection = selectionOf(message);
+        Optional<CourseLink> link = admission.findLinkedClass(message.course()).map(LaunchAdmission.LinkedClass::link);
         List<Map<String, Object>> items = picker.assignments().stream()
                 .filter(assignment -> selected.contains(assignment.id()))
-                .map(assignment -> contentItem(assignment, launchUrl, selection.acceptsLineItems()))
+                .map(assignment -> contentItem(
+                        assignment,
+                        launchUrl,
+                        link.filter(_ -> selection.acceptsLineItems())
+                                .flatMap(linked -> firstMaximum(linked, assignment))))
                 .toList();
         if (items.size() != selected.size()) {
             throw new LtiException("A selected assignment has been removed or belongs to another class.");
@@ -141,7 +147,17 @@ public final class DeepLinking {
         return message.selection().orElseThrow(() -> new LtiException("This launch does not select content."));
     }
 
-    private static Map<String, Object> contentItem(Assignment assignment, String launchUrl, boolean withLineItem) {
+    /// Moodle's activity form takes only whole numbers up to 100, so a column that Faultline may change gets its exact
+    /// maximum later.
+    private Optional<BigDecimal> firstMaximum(CourseLink link, Assignment assignment) {
+        return ColumnMaxima.of(link, classes.assignmentsWithPartsOf(link.classId()))
+                .of(assignment.id())
+                .map(maximum ->
+                        link.weighted() && link.course().allowsChangingColumns() ? BigDecimal.valueOf(100) : maximum);
+    }
+
+    private static Map<String, Object> contentItem(
+            Assignment assignment, String launchUrl, Optional<BigDecimal> maximum) {
         var item = new LinkedHashMap<String, Object>();
         item.put("type", "ltiResourceLink");
         item.put("title", assignment.title());
@@ -152,9 +168,7 @@ public final class DeepLinking {
                         LtiNames.ASSIGNMENT_PARAMETER,
                         Long.toString(assignment.id().value())));
         item.put("window", Map.of("targetName", "_blank"));
-        if (withLineItem && assignment.lab().possible() > 0) {
-            item.put("lineItem", LineItems.describe(assignment));
-        }
+        maximum.ifPresent(points -> item.put("lineItem", LineItems.describe(assignment, points)));
         return item;
     }
 }

@@ -71,7 +71,11 @@ record LaunchMessage(
                 PlatformJson.shorten(title, MAX_TITLE_LENGTH),
                 url(claims.path(LtiNames.ROSTER_SERVICE).path("context_memberships_url")),
                 url(grades.path("lineitems")),
-                Stream.of(LtiNames.SCORE_SCOPE, LtiNames.LINE_ITEM_SCOPE, LtiNames.LINE_ITEM_READ_SCOPE)
+                Stream.of(
+                                LtiNames.SCORE_SCOPE,
+                                LtiNames.RESULT_SCOPE,
+                                LtiNames.LINE_ITEM_SCOPE,
+                                LtiNames.LINE_ITEM_READ_SCOPE)
                         .filter(PlatformJson.texts(grades.path("scope"))::contains)
                         .toList());
     }

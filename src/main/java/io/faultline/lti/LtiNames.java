@@ -27,6 +27,7 @@ final class LtiNames {
     private static final String AGS = "https://purl.imsglobal.org/spec/lti-ags/";
     static final String GRADE_SERVICE = AGS + "claim/endpoint";
     static final String SCORE_SCOPE = AGS + "scope/score";
+    static final String RESULT_SCOPE = AGS + "scope/result.readonly";
     static final String LINE_ITEM_SCOPE = AGS + "scope/lineitem";
     static final String LINE_ITEM_READ_SCOPE = AGS + "scope/lineitem.readonly";
 

@@ -76,6 +76,14 @@ final class PlatformClient {
         return send(platform, service, HttpMethod.POST, url, body, precondition).body();
     }
 
+    JsonNode get(Platform platform, Service service, String url) {
+        return parse(send(platform, service, HttpMethod.GET, url, "", () -> {}).body());
+    }
+
+    void put(Platform platform, Service service, String url, JsonNode content) {
+        send(platform, service, HttpMethod.PUT, url, content.toString(), () -> {});
+    }
+
     void delete(Platform platform, Service service, String url) {
         send(platform, service, HttpMethod.DELETE, url, "", () -> {});
     }

@@ -24,4 +24,17 @@ record PlatformCourse(
                 later.lineItemsUrl.isEmpty() ? lineItemsUrl : later.lineItemsUrl,
                 later.gradeScopes.isEmpty() ? gradeScopes : later.gradeScopes);
     }
+
+    boolean allowsReadingResults() {
+        return gradeScopes.contains(LtiNames.RESULT_SCOPE);
+    }
+
+    boolean allowsChangingColumns() {
+        return !lineItemsUrl.isEmpty() && gradeScopes.contains(LtiNames.LINE_ITEM_SCOPE);
+    }
+
+    boolean allowsListingColumns() {
+        return allowsChangingColumns()
+                || (!lineItemsUrl.isEmpty() && gradeScopes.contains(LtiNames.LINE_ITEM_READ_SCOPE));
+    }
 }

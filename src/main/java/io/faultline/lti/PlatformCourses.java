@@ -5,7 +5,9 @@ import static io.faultline.course.classes.ClassPermission.MANAGE;
 import static io.faultline.course.classes.ClassPermission.VIEW;
 
 import io.faultline.account.access.ForInstructors;
+import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
+import io.faultline.course.ReleasedGrades;
 import io.faultline.course.access.Audit;
 import io.faultline.course.access.ClassRoll;
 import io.faultline.course.access.Teaching;
@@ -40,6 +42,7 @@ public class PlatformCourses {
     private final RosterSync rosters;
     private final CourseUnlinking unlinking;
     private final ScoreReconciler reconciler;
+    private final ReleasedGrades grades;
     private final ScoreQueue queue;
     private final ScoreJob job;
     private final Audit audit;
@@ -54,6 +57,7 @@ public class PlatformCourses {
             RosterSync rosters,
             CourseUnlinking unlinking,
             ScoreReconciler reconciler,
+            ReleasedGrades grades,
             ScoreQueue queue,
             ScoreJob job,
             Audit audit,
@@ -66,6 +70,7 @@ public class PlatformCourses {
         this.rosters = rosters;
         this.unlinking = unlinking;
         this.reconciler = reconciler;
+        this.grades = grades;
         this.queue = queue;
         this.job = job;
         this.audit = audit;
@@ -100,31 +105,34 @@ public class PlatformCourses {
         return rosters.apply(platform, courseClass, changes, withdraw, reenroll);
     }
 
-    /// Starts to send the pending and failed grades in the background, and returns their number.
+    /// Starts to send the pending, failed and kept grades in the background, and returns their number.
     @ForInstructors
     public int retryNow(ClassId id) {
         teaching.own(id, MANAGE);
         CourseLink link = requireLink(id);
         reconciler.reconcile(platforms.requireEnabled(link.course().platformId()), link);
         int scores = Objects.requireNonNull(transactions.execute(_ -> links.lock(link.id()) ? queue.retry(link) : 0));
+        links.setColumnRevision(link.id(), "");
         platforms.setRetryAfter(link.course().platformId(), Instant.EPOCH);
         job.start();
         return scores;
     }
 
-    /// Sets whether missing work is sent as 0 points. Turning this off clears the zeros that have been sent.
+    /// Gives a course that was linked before 0.8.0 the weights of the class, one column for a final exam, and zeros for
+    /// missing work. The columns are changed in the background.
     @ForInstructors
-    public void setSendsZeros(ClassId id, boolean send) {
+    public void switchToWeights(ClassId id) {
         CourseClass courseClass = teaching.own(id, MANAGE);
         audit.change(courseClass.course(), () -> {
-            if (links.setSendsZeros(requireLink(id).id(), send)) {
+            if (links.switchToWeights(requireLink(id).id())) {
+                String before = "platform columns with the points of each lab";
+                String after = "platform columns with the weights of the class";
                 audit.append(
-                        courseClass,
-                        new Audit.Note(
-                                AuditKind.CLASS_CHANGED, AuditSubject.NONE, zeroRule(!send), zeroRule(send), ""));
+                        courseClass, new Audit.Note(AuditKind.CLASS_CHANGED, AuditSubject.NONE, before, after, ""));
             }
             return id;
         });
+        job.start();
     }
 
     /// Removes the link, and returns the ID of the action that restores it. Learners and their work are kept.
@@ -132,10 +140,6 @@ public class PlatformCourses {
     public long unlink(ClassId id) {
         CourseClass courseClass = teaching.own(id, ADMINISTER);
         return unlinking.unlink(courseClass, requireLink(id));
-    }
-
-    private static String zeroRule(boolean send) {
-        return send ? "missing work sent to the platform as 0" : "missing work not sent to the platform";
     }
 
     private CourseLink requireLink(ClassId id) {
@@ -162,8 +166,23 @@ public class PlatformCourses {
                 link.rosterSyncedAt(),
                 enrolled.getOrDefault(true, List.of()).size(),
                 enrolled.getOrDefault(false, List.of()),
-                links.sendsZeros(link.id()),
+                new PlatformStatus.Total(
+                        link.weighted() ? Optional.empty() : Optional.of(previewSwitch(link, members, fromPlatform)),
+                        link.course().allowsReadingResults(),
+                        link.course().allowsChangingColumns(),
+                        links.findColumnProblem(link.id())),
                 scores(link, members));
+    }
+
+    private WeightSwitch previewSwitch(CourseLink link, List<Member> members, Set<PersonId> fromPlatform) {
+        return WeightSwitch.of(
+                link,
+                classes.assignmentsWithPartsOf(link.classId()),
+                grades.findByClass(link.classId()),
+                members.stream()
+                        .map(Member::person)
+                        .filter(person -> fromPlatform.contains(person.id()))
+                        .collect(Collectors.toMap(Person::id, Person::name)));
     }
 
     private List<PlatformStatus.Score> scores(CourseLink link, List<Member> members) {
@@ -171,15 +190,16 @@ public class PlatformCourses {
                 .collect(Collectors.toMap(
                         member -> member.person().id(),
                         member -> member.person().name()));
-        Map<AssignmentId, String> titles = classes.assignmentsOf(link.classId()).stream()
+        Map<AssignmentId, String> titles = classes.assignmentsWithPartsOf(link.classId()).stream()
                 .collect(Collectors.toMap(Assignment::id, Assignment::title));
         return queue.findAll(link).stream()
                 .filter(score -> score.state() != ScoreState.WITHHELD && names.containsKey(score.learner()))
                 .map(score -> new PlatformStatus.Score(
                         names.getOrDefault(score.learner(), ""),
                         titles.getOrDefault(score.assignment(), "Removed assignment"),
-                        score.points(),
-                        score.possible(),
+                        score.value().points(),
+                        score.value().possible(),
+                        score.value().kind() == ScoreValue.Kind.PENDING,
                         score.state(),
                         score.reason(),
                         score.state() == ScoreState.SENT ? score.lastAttemptAt().orElseThrow() : score.nextAttemptAt()))

@@ -43,6 +43,12 @@ final class PlatformException extends LtiException {
             return new PlatformException(
                     Kind.TEMPORARY, "The platform has a grade with the same or a later time" + code, refusal);
         }
+        if (refusal.isUnpublished()) {
+            return new PlatformException(
+                    Kind.TEMPORARY,
+                    "The platform takes no grades until you publish the assignment there" + code,
+                    refusal);
+        }
         int status = refusal.status();
         return switch (status) {
             case 400, 422 -> {

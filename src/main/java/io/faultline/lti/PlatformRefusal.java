@@ -50,6 +50,11 @@ record PlatformRefusal(int status, String reason, Duration retryAfter) {
         return status == 422 && mentions("allowed attempts");
     }
 
+    /// Returns whether Canvas refuses grades until the assignment is published.
+    boolean isUnpublished() {
+        return status == 422 && mentions("unpublished");
+    }
+
     /// Returns whether the reason leaves the cause open, as Moodle's does for a learner who is not enrolled.
     boolean isUnexplained() {
         return reason.isEmpty() || mentions("incorrect score received");

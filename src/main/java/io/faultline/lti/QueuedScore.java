@@ -4,11 +4,13 @@ import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignmentId;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A row of the table `lti_score`.
 ///
-/// @param points empty to clear the grade in the platform
+/// @param sentShare the part of the maximum that the platform last accepted from Faultline
 /// @param version increases with every change, so that a sender notices that it has been overtaken
 /// @param failures the number of failed attempts in a row
 /// @param lastAttemptAt the timestamp of the last score that may have reached the platform
@@ -19,8 +21,8 @@ record QueuedScore(
         AssignmentId assignment,
         PersonId learner,
         String subject,
-        Optional<BigDecimal> points,
-        int possible,
+        ScoreValue value,
+        Optional<BigDecimal> sentShare,
         ScoreState state,
         long version,
         int failures,
@@ -29,6 +31,32 @@ record QueuedScore(
         Optional<Instant> lastAttemptAt,
         Optional<Instant> submittedAt,
         Optional<Instant> reportedSubmittedAt) {
+
+    /// Platforms round what they store.
+    private static final BigDecimal TOLERANCE = new BigDecimal("0.00005");
+
+    /// Returns whether the score may replace a grade that somebody entered in the platform. Only a new grade may: no
+    /// zero for missing work, no clearing, and no repetition of a grade.
+    boolean overwrites() {
+        return value.kind() == ScoreValue.Kind.GRADE
+                && value.points().isPresent()
+                && !value.share().equals(sentShare);
+    }
+
+    /// Returns whether a result in the platform, as a part of its maximum, is the one that Faultline sent or sends.
+    boolean explains(BigDecimal result) {
+        return Stream.concat(sentShare.stream(), value.share().stream())
+                .anyMatch(share -> share.subtract(result).abs().compareTo(TOLERANCE) <= 0);
+    }
+
+    /// Moodle compares whole seconds, and answers 409 to a score that is not later than the one that it has.
+    Instant nextTimestamp(Instant now) {
+        Instant time = now.truncatedTo(ChronoUnit.MILLIS);
+        return lastAttemptAt
+                .map(last -> last.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1))
+                .filter(time::isBefore)
+                .orElse(time);
+    }
 
     /// Returns whether the score reports a submission, and does not only set or correct a grade.
     boolean isNewSubmission() {
@@ -46,8 +74,8 @@ record QueuedScore(
                 assignment,
                 learner,
                 subject,
-                points,
-                possible,
+                value,
+                sentShare,
                 state,
                 version + 1,
                 failures,

@@ -17,17 +17,24 @@ final class ScoreMessage {
                     "uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
+    static final PlatformClient.Service SERVICE =
+            new PlatformClient.Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
+
     private ScoreMessage() {}
 
-    static Map<String, Object> of(QueuedScore score, Instant timestamp, boolean newSubmission) {
-        boolean graded = score.points().isPresent();
+    static Map<String, Object> of(QueuedScore score, ScoreValue value, Instant timestamp, boolean newSubmission) {
+        boolean graded = value.points().isPresent();
+        boolean pending = value.kind() == ScoreValue.Kind.PENDING;
         var content = new LinkedHashMap<String, Object>();
         content.put("userId", score.subject());
-        score.points().ifPresent(points -> content.put("scoreGiven", points));
-        content.put("scoreMaximum", score.possible());
+        value.points().ifPresent(points -> content.put("scoreGiven", points));
+        content.put("scoreMaximum", value.possible());
+        if (!value.outcome().isEmpty()) {
+            content.put("comment", value.outcome());
+        }
         content.put("timestamp", TIMESTAMP.format(timestamp));
-        content.put("activityProgress", graded ? "Completed" : "Initialized");
-        content.put("gradingProgress", graded ? "FullyGraded" : "NotReady");
+        content.put("activityProgress", graded ? "Completed" : pending ? "Submitted" : "Initialized");
+        content.put("gradingProgress", graded ? "FullyGraded" : pending ? "PendingManual" : "NotReady");
         var canvas = new LinkedHashMap<String, Object>();
         canvas.put("new_submission", newSubmission);
         score.submittedAt().map(TIMESTAMP::format).ifPresent(time -> {

@@ -2,11 +2,11 @@ package io.faultline.lti;
 
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.administration.ExternalClasses;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.lti.PlatformException.Kind;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +24,6 @@ import org.springframework.transaction.support.TransactionOperations;
 final class ScorePublisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScorePublisher.class);
-    private static final PlatformClient.Service SCORES =
-            new PlatformClient.Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
-
     /// The scores of one class in one round, after which the other classes have their turn.
     private static final int BATCH_SIZE = 100;
 
@@ -37,6 +34,8 @@ final class ScorePublisher {
     private final ScoreReconciler reconciler;
     private final ScoreQueue queue;
     private final LineItems lineItems;
+    private final ColumnSynchronizer columns;
+    private final PlatformResults results;
     private final PlatformClient client;
     private final ReleasedGrades grades;
     private final ExternalClasses classes;
@@ -50,6 +49,8 @@ final class ScorePublisher {
             ScoreReconciler reconciler,
             ScoreQueue queue,
             LineItems lineItems,
+            ColumnSynchronizer columns,
+            PlatformResults results,
             PlatformClient client,
             ReleasedGrades grades,
             ExternalClasses classes,
@@ -60,6 +61,8 @@ final class ScorePublisher {
         this.reconciler = reconciler;
         this.queue = queue;
         this.lineItems = lineItems;
+        this.columns = columns;
+        this.results = results;
         this.client = client;
         this.grades = grades;
         this.classes = classes;
@@ -90,6 +93,9 @@ final class ScorePublisher {
     private boolean publishSafely(Platform platform, CourseLink link, Set<String> lostColumns) {
         try {
             reconciler.reconcile(platform, link);
+            if (!platforms.isThrottled(platform.id(), clock.instant())) {
+                columns.synchronize(platform, link);
+            }
             return sendBatch(platform, link, lostColumns);
         } catch (DataAccessResourceFailureException | CannotCreateTransactionException outage) {
             throw outage;
@@ -138,9 +144,12 @@ final class ScorePublisher {
 
     private void discoverColumn(Platform platform, CourseLink link, AssignmentId id) {
         try {
-            classes.assignmentsOf(link.classId()).stream()
-                    .filter(assignment -> assignment.id().equals(id))
-                    .forEach(assignment -> lineItems.discover(platform, link, assignment));
+            List<Assignment> all = classes.assignmentsWithPartsOf(link.classId());
+            ColumnMaxima.of(link, all)
+                    .of(id)
+                    .ifPresent(maximum -> all.stream()
+                            .filter(assignment -> assignment.id().equals(id))
+                            .forEach(assignment -> lineItems.discover(platform, link, assignment, maximum)));
         } catch (PlatformException failure) {
             failDue(
                     link,
@@ -152,7 +161,7 @@ final class ScorePublisher {
 
     /// Returns whether the rest of the batch is still current.
     private boolean send(Platform platform, CourseLink link, QueuedScore due, String column, Set<String> lostColumns) {
-        Instant timestamp = nextTimestamp(due);
+        Instant timestamp = due.nextTimestamp(clock.instant());
         Optional<QueuedScore> claimed = queue.claim(due, timestamp);
         if (claimed.isEmpty()) {
             return true;
@@ -160,6 +169,12 @@ final class ScorePublisher {
         QueuedScore score = claimed.get();
         try {
             PlatformClient.requireOwnUrl(platform, column);
+            if (isEnteredInPlatform(platform, link, score, column)) {
+                if (!queue.markKept(score)) {
+                    queue.release(score, false);
+                }
+                return true;
+            }
             String url = PlatformUrls.appendPath(column, "scores");
             post(platform, url, score, timestamp);
             if (!queue.markSent(score)) {
@@ -183,17 +198,34 @@ final class ScorePublisher {
         }
     }
 
+    private boolean isEnteredInPlatform(Platform platform, CourseLink link, QueuedScore score, String column) {
+        return !score.overwrites()
+                && link.course().allowsReadingResults()
+                && results.find(platform, column, score.subject())
+                        .filter(result -> !score.explains(result))
+                        .isPresent();
+    }
+
     /// If Canvas allows no further attempt, it still accepts the grade for the submission that it has.
     private void post(Platform platform, String url, QueuedScore score, Instant timestamp) {
         Runnable precondition = () -> requireCurrent(score);
         try {
             client.post(
-                    platform, SCORES, url, ScoreMessage.of(score, timestamp, score.isNewSubmission()), precondition);
+                    platform,
+                    ScoreMessage.SERVICE,
+                    url,
+                    ScoreMessage.of(score, score.value(), timestamp, score.isNewSubmission()),
+                    precondition);
         } catch (PlatformException failure) {
             if (!score.isNewSubmission() || !failure.isOutOfAttempts()) {
                 throw failure;
             }
-            client.post(platform, SCORES, url, ScoreMessage.of(score, timestamp, false), precondition);
+            client.post(
+                    platform,
+                    ScoreMessage.SERVICE,
+                    url,
+                    ScoreMessage.of(score, score.value(), timestamp, false),
+                    precondition);
         }
     }
 
@@ -221,14 +253,5 @@ final class ScorePublisher {
             case UNAVAILABLE, TEMPORARY -> queue.postpone(score, failure.getMessage(), failure.retryAfter());
             case NOT_FOUND, PERMANENT -> queue.markFailed(score, failure.getMessage());
         };
-    }
-
-    /// Moodle compares whole seconds, and answers 409 to a score that is not later than the one that it has.
-    private Instant nextTimestamp(QueuedScore score) {
-        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        return score.lastAttemptAt()
-                .map(last -> last.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1))
-                .filter(now::isBefore)
-                .orElse(now);
     }
 }

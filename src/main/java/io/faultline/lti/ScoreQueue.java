@@ -61,26 +61,39 @@ final class ScoreQueue {
                 .list();
     }
 
-    void insert(CourseLink link, String subject, ReleasedGrades.Grade grade) {
-        sql.sql("""
-                insert into lti_score (link_id, assignment_id, learner_id, subject, points, possible, state,
-                    next_attempt_at, submitted_at)
-                values (?, ?, ?, ?, ?, ?, 'PENDING', ?, ?)""")
-                .params(link.id(), grade.assignment().value(), grade.learner().value(), subject)
-                .params(grade.points().orElseThrow(), grade.possible(), now())
-                .param(toColumn(grade.submittedAt()))
+    void insert(CourseLink link, String subject, ReleasedGrades.Grade grade, ScoreValue value) {
+        withGrade("""
+                insert into lti_score (link_id, assignment_id, learner_id, subject, points, possible, score_kind, outcome,
+                    state, next_attempt_at, submitted_at)
+                values (:link, :assignment, :learner, :subject, :points, :possible, :kind, :outcome,
+                    'PENDING', :now, :submitted)""", grade, value)
+                .param("link", link.id())
+                .param("assignment", grade.assignment().id().value())
+                .param("subject", subject)
                 .update();
     }
 
-    void replace(QueuedScore score, ReleasedGrades.Grade grade) {
-        sql.sql(REQUEUE + ", learner_id = :learner, points = :points, possible = :possible,"
-                        + " submitted_at = :submitted where id = :id")
+    void replace(QueuedScore score, ReleasedGrades.Grade grade, ScoreValue value) {
+        withGrade(REQUEUE + """
+                , learner_id = :learner, points = :points, possible = :possible, score_kind = :kind, outcome = :outcome,
+                    submitted_at = :submitted where id = :id""", grade, value).param("id", score.id()).update();
+    }
+
+    private JdbcClient.StatementSpec withGrade(String statement, ReleasedGrades.Grade grade, ScoreValue value) {
+        return sql.sql(statement)
                 .param("submitted", toColumn(grade.submittedAt()))
                 .param("now", now())
                 .param("learner", grade.learner().value())
-                .param("points", grade.points().orElse(null))
-                .param("possible", grade.possible())
-                .param("id", score.id())
+                .param("points", value.points().orElse(null))
+                .param("possible", value.possible())
+                .param("kind", value.kind().name())
+                .param("outcome", value.outcome());
+    }
+
+    /// Forgets the scores of an assignment whose columns have been cleared.
+    void delete(CourseLink link, AssignmentId assignment) {
+        sql.sql("delete from lti_score where link_id = ? and assignment_id = ?")
+                .params(link.id(), assignment.value())
                 .update();
     }
 
@@ -100,9 +113,11 @@ final class ScoreQueue {
         return rows > 0;
     }
 
-    /// Queues the scores of an assignment for another column, including those that were sent.
-    void resend(CourseLink link, AssignmentId assignment) {
-        sql.sql(REQUEUE + ", reported_submitted_at = null"
+    /// Queues the scores of an assignment again, including those that were sent.
+    ///
+    /// @param otherColumn whether they go to a column that does not know the submissions yet
+    void resend(CourseLink link, AssignmentId assignment, boolean otherColumn) {
+        sql.sql(REQUEUE + (otherColumn ? ", reported_submitted_at = null" : "")
                         + " where link_id = :link and assignment_id = :assignment and state <> 'WITHHELD'")
                 .param("now", now())
                 .param("link", link.id())
@@ -110,9 +125,9 @@ final class ScoreQueue {
                 .update();
     }
 
-    /// Makes the pending and failed scores due, and returns their number.
+    /// Makes the pending, failed and kept scores due, and returns their number.
     int retry(CourseLink link) {
-        return sql.sql(REQUEUE + "where link_id = :link and state in ('PENDING', 'FAILED')")
+        return sql.sql(REQUEUE + "where link_id = :link and state in ('PENDING', 'FAILED', 'KEPT')")
                 .param("now", now())
                 .param("link", link.id())
                 .update();
@@ -156,7 +171,16 @@ final class ScoreQueue {
 
     /// Returns false, like [#markFailed] and [#postpone], if the score has changed and nothing was recorded.
     boolean markSent(QueuedScore score) {
+        // The platform has this grade even if it has changed here in the meantime.
+        sql.sql("update lti_score set sent_share = ? where id = ? and last_attempt_at = ?")
+                .param(score.value().share().orElse(null))
+                .params(score.id(), score.lastAttemptAt().orElseThrow().atOffset(ZoneOffset.UTC))
+                .update();
         return finish(score, ScoreState.SENT, 0, "", Duration.ZERO);
+    }
+
+    boolean markKept(QueuedScore score) {
+        return finish(score, ScoreState.KEPT, 0, "", Duration.ZERO);
     }
 
     boolean markFailed(QueuedScore score, String reason) {
@@ -196,8 +220,12 @@ final class ScoreQueue {
                 new AssignmentId(row.getLong("assignment_id")),
                 new PersonId(row.getLong("learner_id")),
                 row.getString("subject"),
-                Optional.ofNullable(row.getBigDecimal("points")),
-                row.getInt("possible"),
+                new ScoreValue(
+                        ScoreValue.Kind.valueOf(row.getString("score_kind")),
+                        Optional.ofNullable(row.getBigDecimal("points")),
+                        row.getInt("possible"),
+                        row.getString("outcome")),
+                Optional.ofNullable(row.getBigDecimal("sent_share")),
                 ScoreState.valueOf(row.getString("state")),
                 row.getLong("version"),
                 row.getInt("failures"),

@@ -4,8 +4,6 @@ import io.faultline.account.person.PersonId;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.AssignmentId;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,14 +42,17 @@ final class ScoreReconciler {
 
     void reconcile(Platform platform, CourseLink link) {
         // Read before the grades, so that a change in between leads to another comparison.
-        String revision = links.sendsZeros(link.id())
-                ? grades.revisionWithDeadlines(link.classId())
-                : grades.revision(link.classId());
+        String revision =
+                link.weighted() + "/" + link.sendsZeros() + "/" + grades.revisionWithDeadlines(link.classId());
         if (links.findGradeRevision(link.id()).filter(revision::equals).isPresent()) {
             return;
         }
         transactions.executeWithoutResult(_ -> {
-            if (links.lock(link.id())) {
+            // A link that has been switched in the meantime has its turn in the next round.
+            if (links.lock(link.id())
+                    && links.findByClass(link.classId())
+                            .filter(now -> now.weighted() == link.weighted())
+                            .isPresent()) {
                 boolean complete = update(link, released(platform, link));
                 links.setGradeRevision(link.id(), complete ? revision : "");
             }
@@ -64,13 +65,10 @@ final class ScoreReconciler {
                 .forEach((subject, learner) -> subjects.computeIfAbsent(learner, _ -> new ArrayList<>())
                         .add(subject));
         var released = new LinkedHashMap<Key, ReleasedGrades.Grade>();
-        boolean sendsZeros = links.sendsZeros(link.id());
-        for (ReleasedGrades.Grade found : grades.findByClass(link.classId())) {
-            ReleasedGrades.Grade grade = sendsZeros ? found.withZeroIfMissing() : found;
-            if (grade.possible() > 0) {
-                subjects.getOrDefault(grade.learner(), List.of())
-                        .forEach(subject -> released.put(new Key(grade.assignment(), subject), grade));
-            }
+        ColumnMaxima maxima = ColumnMaxima.of(link, classes.assignmentsWithPartsOf(link.classId()));
+        for (ReleasedGrades.Grade grade : maxima.select(grades.findByClass(link.classId()))) {
+            subjects.getOrDefault(grade.learner(), List.of())
+                    .forEach(subject -> released.put(new Key(grade.assignment().id(), subject), grade));
         }
         return released;
     }
@@ -80,40 +78,40 @@ final class ScoreReconciler {
         boolean complete = true;
         for (QueuedScore score : queue.findAll(link)) {
             ReleasedGrades.Grade grade = released.remove(new Key(score.assignment(), score.subject()));
-            // A grade that never left Faultline needs no clearing, which could erase one entered in the platform.
-            if (grade == null
-                    || (grade.points().isEmpty() && score.lastAttemptAt().isEmpty())) {
-                if (score.state() == ScoreState.PENDING || score.state() == ScoreState.FAILED) {
-                    complete &= queue.withhold(score);
-                }
-            } else if (score.state() == ScoreState.WITHHELD || differs(score, grade)) {
-                queue.replace(score, grade);
-            } else if (!score.submittedAt().equals(grade.submittedAt())) {
-                // Sending a grade again without need would overwrite a change that was made in the platform.
-                if (grade.submittedAt().filter(score::isUnreported).isPresent()) {
-                    queue.replace(score, grade);
-                } else {
-                    queue.setSubmittedAt(score, grade.submittedAt());
-                }
-            }
+            complete &= grade == null ? withhold(score) : update(score, grade, ScoreValue.of(grade, link.sendsZeros()));
         }
         released.forEach((key, grade) -> {
-            if (grade.points().isPresent()) {
-                queue.insert(link, key.subject(), grade);
+            ScoreValue value = ScoreValue.of(grade, link.sendsZeros());
+            if (!value.clears()) {
+                queue.insert(link, key.subject(), grade, value);
             }
         });
         return complete;
     }
 
-    private static boolean differs(QueuedScore score, ReleasedGrades.Grade grade) {
-        return !score.learner().equals(grade.learner())
-                || score.possible() != grade.possible()
-                || !score.points()
-                        .map(ScoreReconciler::rounded)
-                        .equals(grade.points().map(ScoreReconciler::rounded));
+    private boolean update(QueuedScore score, ReleasedGrades.Grade grade, ScoreValue value) {
+        // A grade that never left Faultline needs no clearing, which could erase one entered in the platform.
+        if (value.clears() && score.lastAttemptAt().isEmpty()) {
+            return withhold(score);
+        }
+        // Sending a grade again without need could overwrite a change that was made in the platform.
+        if (score.state() == ScoreState.WITHHELD
+                || !score.learner().equals(grade.learner())
+                || value.differsFrom(score.value())
+                || (score.state() != ScoreState.SENT
+                        && value.kind() != score.value().kind())) {
+            queue.replace(score, grade, value);
+        } else if (!score.submittedAt().equals(grade.submittedAt())) {
+            if (grade.submittedAt().filter(score::isUnreported).isPresent()) {
+                queue.replace(score, grade, value);
+            } else {
+                queue.setSubmittedAt(score, grade.submittedAt());
+            }
+        }
+        return true;
     }
 
-    private static BigDecimal rounded(BigDecimal points) {
-        return points.setScale(2, RoundingMode.HALF_UP);
+    private boolean withhold(QueuedScore score) {
+        return score.state() == ScoreState.SENT || score.state() == ScoreState.WITHHELD || queue.withhold(score);
     }
 }

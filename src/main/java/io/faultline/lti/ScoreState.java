@@ -5,10 +5,12 @@ package io.faultline.lti;
 /// ```
 /// PENDING ─ accepted ─▶ SENT ─ grade or column changes ─▶ PENDING
 /// PENDING ─ rejected, or too many failures ─▶ FAILED ─ retried, or grade or column changes ─▶ PENDING
-/// PENDING, FAILED ─ no longer released ─▶ WITHHELD ─ released again ─▶ PENDING
+/// PENDING ─ platform has another grade ─▶ KEPT ─ retried, or grade changes ─▶ PENDING
+/// PENDING, FAILED, KEPT ─ no longer released ─▶ WITHHELD ─ released again ─▶ PENDING
 /// ```
 public enum ScoreState {
     FAILED,
+    KEPT,
     PENDING,
     SENT,
     WITHHELD

@@ -152,19 +152,23 @@ final class LearnerArchive {
     /// Grades are calculated, not stored, so they come from the gradebook.
     private List<Map<String, Object>> grades(ClassId classId, PersonId learner, UnaryOperator<String> withoutOthers) {
         var grades = new ArrayList<Map<String, Object>>();
-        for (Assignment assignment : assignments.of(classId)) {
+        for (Assignment assignment : assignments.withParts(classId)) {
             var grade = new LinkedHashMap<String, Object>();
             grade.put("assignment_id", assignment.id().value());
             grade.put("assignment_title", assignment.title());
             grade.put("released", assignment.isReleased());
-            gradebook.rows(assignment.id()).stream()
-                    .filter(row -> row.learner().person().id().equals(learner))
-                    .flatMap(row -> row.points().stream())
-                    .forEach(points -> grade.put("points", points));
+            gradebook.learnerGrades(assignment.id()).stream()
+                    .filter(own -> own.learner().equals(learner))
+                    .forEach(own -> {
+                        own.row().points().or(own.cell()::points).ifPresent(points -> grade.put("points", points));
+                        own.cell().outcome().ifPresent(outcome -> grade.put("result", outcome.label()));
+                    });
             grade.put("possible", assignment.lab().possible());
+            List<AttemptGrade> attempts =
+                    assignment.isFinalExam() ? List.of() : gradebook.attempts(assignment.id(), learner);
             grade.put(
                     "attempts",
-                    gradebook.attempts(assignment.id(), learner).stream()
+                    attempts.stream()
                             .map(attempt -> attemptGrade(attempt, withoutOthers))
                             .toList());
             grades.add(grade);

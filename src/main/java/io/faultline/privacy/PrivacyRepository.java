@@ -114,7 +114,7 @@ final class PrivacyRepository {
     }
 
     long countAssignments(ClassId id) {
-        return sql.sql("select count(*) from assignment where class_id = ?")
+        return sql.sql("select count(*) from assignment where class_id = ? and exam_id is null")
                 .param(id.value())
                 .query(Long.class)
                 .single();

@@ -40,6 +40,11 @@ public interface Givens {
         return false;
     }
 
+    /// Returns the checks that a regrade has excluded for all later submissions of an attempt's assignment.
+    default Set<String> findExcludedChecks(AttemptId attempt) {
+        return Set.of();
+    }
+
     /// Those of these that are no practice.
     Set<AttemptId> of(Collection<AttemptId> attempts);
 

@@ -222,6 +222,12 @@ public class Workbench {
         return around.attempts().retries().chainOf(mayBeSeen(id).id());
     }
 
+    /// Returns the checks that an instructor has excluded from the grade of an assigned attempt.
+    @ForSignedIn
+    public Set<String> excludedChecks(AttemptId id) {
+        return givens.findExcludedChecks(currentTry(mayBeSeen(id)));
+    }
+
     /// Returns whether the caller has Undo in this try.
     @ForSignedIn
     public boolean hasUndo(AttemptId id) {

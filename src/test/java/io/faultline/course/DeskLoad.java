@@ -142,8 +142,8 @@ public final class DeskLoad {
         }
         var id = room.theClass().id();
         var all = columns.stream().map(Assignment::id).collect(Collectors.toSet());
-        double whole = seconds(() -> room.exports.grades(id, all, ExportShape.CANVAS, Locale.ENGLISH));
-        double wholeAgain = again(() -> room.exports.grades(id, all, ExportShape.CANVAS, Locale.ENGLISH));
+        double whole = seconds(() -> room.exports.grades(id, all, ExportShape.CANVAS, Locale.ENGLISH, false));
+        double wholeAgain = again(() -> room.exports.grades(id, all, ExportShape.CANVAS, Locale.ENGLISH, false));
         System.out.println(pure + " " + pureAgain + " " + whole + " " + wholeAgain);
     }
 

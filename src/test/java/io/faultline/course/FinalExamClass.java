@@ -1,7 +1,5 @@
 package io.faultline.course;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.faultline.account.AccountRoom;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentKind;
@@ -31,6 +29,7 @@ final class FinalExamClass {
 
     final ExamClass school;
     final CourseRoom room;
+    final Assignment whole;
     final List<Assignment> parts;
 
     FinalExamClass() {
@@ -39,20 +38,9 @@ final class FinalExamClass {
                 new CourseRoom(LabLibrary.shipped(), accounts, new GivenAttempts(accounts.database.sql())));
         room = school.room;
         room.atTheDesk();
-        List<AssignmentPlan> plans = room.bench.labs.finalExam().stream()
-                .map(lab -> new AssignmentPlan(
-                        lab.id(),
-                        "",
-                        Mode.EXAM,
-                        Dates.of(school.at(60), school.at(240), school.at(240)),
-                        AttemptRule.ONCE,
-                        new LateRule.NotAccepted(),
-                        SeedKind.PER_LEARNER,
-                        BigDecimal.valueOf(lab.isIncident() ? 15 : 55),
-                        AssignmentKind.FINAL_EXAM))
-                .toList();
-        assertThat(room.assignments.createAll(room.theClass().id(), plans)).isEmpty();
-        parts = room.assignments.of(room.theClass().id());
+        whole = room.assign(AssignmentPlan.ofFinalExam(
+                Dates.of(school.at(60), school.at(240), school.at(240)), BigDecimal.valueOf(100)));
+        parts = room.assignments.partsOf(whole.id());
     }
 
     Assignment assignPractice(String lab, Mode mode) {

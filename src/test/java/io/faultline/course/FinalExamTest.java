@@ -1,38 +1,53 @@
 package io.faultline.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
-import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.exams.ExamPolicy;
+import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.MakeUpExams;
 import io.faultline.course.export.ExportShape;
 import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.FinalExamResult.Outcome;
 import io.faultline.course.grades.FinalExamResult.Subject;
+import io.faultline.course.grades.GradeSheet;
 import io.faultline.course.grades.ReleaseResult;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.regrades.RegradePolicy;
 import io.faultline.course.regrades.RegradeResult;
 import io.faultline.course.results.TechnologyResult;
 import io.faultline.grading.TestResult;
+import io.faultline.lab.Guard;
+import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.CustomerSeries;
+import io.faultline.rehearsal.Play;
+import io.faultline.testing.Screens;
+import io.faultline.ui.course.grades.ReadLab;
+import io.faultline.ui.course.grades.SheetTable;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.AttemptAccess;
+import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Restrictions;
 import io.faultline.workbench.model.Task;
 import io.faultline.workbench.store.AttemptTables;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalTime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -127,6 +142,19 @@ class FinalExamTest {
     }
 
     @Test
+    void anOutageCostsTheSameForEachVmInEveryPart() {
+        for (Assignment part : exam.parts) {
+            Lab series = room.bench.labs.lab(part.lab().id(), part.lab().hash());
+            for (long seed = 1; seed <= 30; seed++) {
+                assertThat(Play.of(series, seed, Mode.EXAM).lab().guards())
+                        .filteredOn(guard -> guard.outage().isPresent())
+                        .extracting(Guard::penalty)
+                        .containsExactly(15);
+            }
+        }
+    }
+
+    @Test
     void closedBookHoldsFromTheFirstStartToTheLastSubmission() {
         school.pass(60);
         assertThat(restrictions().advisor()).isEmpty();
@@ -138,9 +166,10 @@ class FinalExamTest {
                     .filter(other -> other.id().value() > part.id().value())
                     .forEach(other ->
                             assertThat(room.assignments.start(other.id())).isInstanceOf(StartResult.Unavailable.class));
-            assertThat(room.assignments.mine())
-                    .allMatch(one -> one.exam().withheld()
-                            == one.id().value() > part.id().value());
+            assertThat(room.assignments.mine().getFirst().parts())
+                    .allMatch(one -> one.id().value() < part.id().value()
+                            || one.exam().withheld()
+                                    == one.id().value() > part.id().value());
             room.bench.handIn(attempt.id());
 
             boolean last = part.equals(exam.parts.getLast());
@@ -184,7 +213,7 @@ class FinalExamTest {
         school.exams.setPaused(exam.parts.getLast().id(), Optional.empty(), false);
 
         room.accounts.actAs(school.zoe);
-        assertThat(room.assignments.mine())
+        assertThat(room.assignments.mine().getFirst().parts())
                 .allSatisfy(part -> assertThat(part.dates().closesAt()).contains(school.at(300 + 60 + 10)))
                 .extracting(part -> part.exam().timeLimit().orElseThrow().toMinutes())
                 .containsExactly(90L, 30L, 30L, 30L);
@@ -199,7 +228,7 @@ class FinalExamTest {
         take(exam.parts.get(2), _ -> false);
         take(exam.parts.get(3), _ -> false);
 
-        assertThat(result().percent())
+        assertThat(result().cell().points())
                 .hasValueSatisfying(total -> assertThat(total).isEqualByComparingTo("70"));
         assertThat(result().outcome()).isEqualTo(Outcome.PASSED);
         assertThat(result().subjects())
@@ -223,10 +252,10 @@ class FinalExamTest {
 
         release(build);
         assertThat(platform.findByClass(room.theClass().id()))
-                .as("one column for each part on the learning platform")
+                .as("one column on the learning platform")
                 .filteredOn(grade -> grade.learner().equals(school.zoe.person().id()))
-                .extracting(grade -> grade.points().orElseThrow().intValue())
-                .containsExactly(100, 100, 0, 0);
+                .extracting(grade -> grade.cell().points().orElseThrow().intValue())
+                .containsExactly(70);
         assertThat(room.assignments.of(room.theClass().id())).allMatch(Assignment::isReleased);
         assertThat(mine()).extracting(FinalExamResult::subjects).containsExactly(result().subjects());
 
@@ -241,7 +270,10 @@ class FinalExamTest {
         school.pass(181);
 
         assertThat(result().outcome()).isEqualTo(Outcome.BELOW_PASS_MARK);
-        assertThat(result().subjects()).extracting(Subject::label).containsOnly("Met");
+        assertThat(result().subjects())
+                .extracting(Subject::label)
+                .contains("Met")
+                .isSubsetOf("Met", "Not tested");
     }
 
     @Test
@@ -250,7 +282,15 @@ class FinalExamTest {
         take(build, line -> !line.startsWith("Add-ClusterVirtualMachineRole"));
         exam.parts.stream().skip(1).forEach(part -> take(part, _ -> true));
 
-        assertThat(result().percent().orElseThrow()).isGreaterThan(BigDecimal.valueOf(60));
+        assertThat(result().cell().points().orElseThrow()).isBetween(BigDecimal.valueOf(35), BigDecimal.valueOf(59));
+        assertThat(result().scaled()).isTrue();
+        AttemptId attempt = result().parts().getFirst().attempt().orElseThrow();
+        Play play = exam.playOf(attempt);
+        var lab = new ReadLab(attempt, Optional.of(play.lab()), play.variant(), LocalTime.NOON);
+        GradeSheet sheet = room.gradebook.sheet(attempt).sheet();
+        assertThat(Screens.text(new SheetTable(sheet, lab, _ -> List.of())))
+                .contains("Missed: "
+                        + play.lab().scoring().goalsOf(sheet::missesEssential).getFirst());
         assertThat(result().outcome()).isEqualTo(Outcome.BUILD_NOT_PASSED);
         assertThat(result().subjects().get(2).evidence().getFirst()).satisfies(evidence -> {
             assertThat(evidence.met()).isFalse();
@@ -332,14 +372,13 @@ class FinalExamTest {
     }
 
     @Test
-    void theWorkbookHasTheOutcomeIfAllPartsAreExported() throws IOException {
+    void theWorkbookHasTheOutcomeWithItsReason() throws IOException {
         school.pass(60);
         take(build, _ -> true);
         school.pass(181);
 
-        assertThat(finalExamRows(exam.parts))
+        assertThat(finalExamRows(List.of(exam.whole)))
                 .contains(List.of(school.zoe.person().name(), "Not passed: the total is below the pass mark", "Met"));
-        assertThat(finalExamRows(List.of(build))).isEmpty();
     }
 
     /// Returns the name, the result and the first subject of each row.
@@ -347,7 +386,7 @@ class FinalExamTest {
         room.atTheDesk();
         var ids = parts.stream().map(Assignment::id).collect(Collectors.toSet());
         byte[] file = room.exports
-                .grades(room.theClass().id(), ids, ExportShape.WORKBOOK, Locale.US)
+                .grades(room.theClass().id(), ids, ExportShape.WORKBOOK, Locale.US, false)
                 .content();
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(file))) {
             var sheet = workbook.findSheet("Final exam");
@@ -385,12 +424,80 @@ class FinalExamTest {
     }
 
     @Test
-    void aDuplicatedPartIsAnExamOfItsOwn() {
+    void aCopyHasAllPartsWithTheirSharesAndTimeLimits() {
         room.atTheDesk();
         var copy = (AssignmentResult.Done) room.assignments.duplicate(build.id(), "Resit", build.dates());
 
+        assertThat(room.assignments.of(room.theClass().id())).containsExactly(exam.whole, copy.assignment());
         assertThat(room.assignmentTables.partsOf(build)).isEqualTo(exam.parts);
-        assertThat(copy.assignment().kind()).isEqualTo(AssignmentKind.GRADED);
+        assertThat(room.assignments.partsOf(copy.assignment().id()))
+                .extracting(part -> part.title() + " " + part.weight().intValue() + " "
+                        + school.exams.settings(part.id()).limitMinutes().orElseThrow())
+                .containsExactly(
+                        "Resit: build 55 60",
+                        "Resit: incident 1 15 20",
+                        "Resit: incident 2 15 20",
+                        "Resit: incident 3 15 20");
+    }
+
+    @Test
+    void restrictionsBelongToTheWholeExamAndATimeLimitToItsPart() {
+        room.atTheDesk();
+        school.exams.configure(build.id(), new ExamSettings(Optional.of(90), true, false, false, false));
+
+        assertThat(room.assignments.withParts(room.theClass().id()))
+                .map(one -> school.exams.settings(one.id()))
+                .noneMatch(ExamSettings::closeAdvisor)
+                .map(settings -> settings.limitMinutes().orElse(0))
+                .containsExactlyInAnyOrder(0, 90, 20, 20, 20);
+    }
+
+    @Test
+    void makeUpsDrawOtherCustomersAndCausesWhileAnyRemain() {
+        release(build);
+        Set<String> customers = new HashSet<>();
+        Set<List<String>> causes = new HashSet<>();
+        for (int sitting = 1; sitting <= 6; sitting++) {
+            room.atTheDesk();
+            assertThat(room.get(MakeUpExams.class)
+                            .grant(exam.whole.id(), List.of(school.zoe.person().id()), 2, "Illness"))
+                    .isEmpty();
+            for (Assignment part : exam.parts.subList(0, sitting <= 3 ? 2 : 1)) {
+                Attempt attempt = school.start(part, school.zoe);
+                room.bench.handIn(attempt.id());
+                var draw =
+                        room.attempts.findDraws(part.id(), school.zoe.person().id());
+                Lab series = room.bench.labs.lab(part.lab().id(), part.lab().hash());
+                draw.forEach(one -> series.incident()
+                        .ifPresentOrElse(
+                                incident ->
+                                        causes.add(incident.keyOf(one.seed()).causeIds()),
+                                () -> customers.add(CustomerSeries.customerOf(series, one.seed())
+                                        .orElseThrow())));
+            }
+        }
+
+        assertThat(customers).hasSize(6);
+        assertThat(causes).hasSize(3);
+    }
+
+    @Test
+    void aMakeUpShowsNoResultBeforeItsLastPart() {
+        release(build);
+        room.get(MakeUpExams.class)
+                .grant(build.id(), List.of(school.zoe.person().id()), 2, "Illness");
+        Attempt first = school.start(exam.parts.get(1), school.zoe);
+        room.bench.handIn(first.id());
+
+        assertThat(isWithheld(first)).isTrue();
+        assertThatThrownBy(() -> school.workbench.enter(first.id())).isInstanceOf(RestrictedException.class);
+        assertThat(room.get(ExamPolicy.class).restrictionsOfGuests().ofPractice(INCIDENTS))
+                .isPresent();
+
+        school.pass(121);
+        assertThat(isWithheld(first)).isFalse();
+        assertThat(room.get(ExamPolicy.class).restrictionsOfGuests().ofPractice(INCIDENTS))
+                .isEmpty();
     }
 
     private void take(Assignment part, Predicate<String> commands) {
@@ -411,7 +518,7 @@ class FinalExamTest {
 
     private FinalExamResult result() {
         room.atTheDesk();
-        return room.get(FinalExamResults.class).of(room.theClass().id()).getFirst();
+        return room.get(FinalExamResults.class).of(exam.whole.id()).getFirst();
     }
 
     private List<FinalExamResult> mine() {

@@ -202,15 +202,16 @@ class GradeMatrixTest {
         assertThat(room.audited(AuditKind.EXPORTED)).hasSize(1);
         assertThat(export(ExportShape.CANVAS, exam, homework).unreleased()).containsExactly("Lab");
         assertThatThrownBy(() -> export(ExportShape.CANVAS)).hasMessage("Select at least one assignment.");
-        assertThatThrownBy(() ->
-                        room.exports.grades(classId, Set.of(new AssignmentId(999)), ExportShape.CANVAS, Locale.UK))
+        assertThatThrownBy(() -> room.exports.grades(
+                        classId, Set.of(new AssignmentId(999)), ExportShape.CANVAS, Locale.UK, false))
                 .isInstanceOf(AccessDeniedException.class);
 
         var assistant = room.accounts.instructor("assistant");
         assertThatThrownBy(() -> room.gradebook.matrix(classId)).isInstanceOf(AccessDeniedException.class);
         room.get(StaffTable.class).setRole(classId, assistant.id(), StaffRole.ASSISTANT);
         assertThat(room.gradebook.matrix(classId).rows()).hasSize(1);
-        assertThatThrownBy(() -> room.exports.grades(classId, Set.of(homework.id()), ExportShape.WORKBOOK, Locale.UK))
+        assertThatThrownBy(() ->
+                        room.exports.grades(classId, Set.of(homework.id()), ExportShape.WORKBOOK, Locale.UK, false))
                 .isInstanceOf(ClassPermissionException.class);
     }
 
@@ -273,7 +274,7 @@ class GradeMatrixTest {
 
     private GradeExport export(ExportShape shape, Assignment... selected) {
         var ids = Stream.of(selected).map(Assignment::id).collect(Collectors.toSet());
-        return room.exports.grades(classId, ids, shape, Locale.UK);
+        return room.exports.grades(classId, ids, shape, Locale.UK, false);
     }
 
     private void assertRow(String name, String total, boolean provisional, GradeCell.Status... statuses) {

@@ -5,6 +5,8 @@ import io.faultline.account.Database;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.export.ExportShape;
+import io.faultline.course.export.GradeFiles;
+import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.PassMark;
 import io.faultline.lab.reader.LabLibrary;
@@ -13,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.DefaultApplicationArguments;
@@ -49,10 +50,14 @@ public final class GradeRecording {
     }
 
     private static List<String> grades(CourseRoom services, ClassId id) {
-        List<Assignment> assignments = services.assignments.of(id);
-        var all = assignments.stream().map(Assignment::id).collect(Collectors.toSet());
-        byte[] export = services.exports
-                .grades(id, all, ExportShape.SPREADSHEET, Locale.US)
+        // The recordings have a column for each part of a final exam, and the learners in the order of joining.
+        List<Assignment> assignments = services.assignmentTables.withLabs(id);
+        GradeMatrix matrix = services.get(GradeMatrices.class)
+                .load(services.tables.findClass(id).orElseThrow(), GradeMatrix.Column.of(assignments));
+        var enrolled = new GradeMatrix(
+                matrix.columns(),
+                matrix.rows().stream().filter(row -> row.learner().isIn()).toList());
+        byte[] export = GradeFiles.write("", enrolled, List.of(), ExportShape.SPREADSHEET, Locale.US, TODAY)
                 .content();
         List<String> lines = new ArrayList<>();
         new String(export, StandardCharsets.UTF_8).lines().forEach(line -> lines.add("grade export " + line));

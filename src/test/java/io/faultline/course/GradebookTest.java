@@ -200,7 +200,7 @@ class GradebookTest {
         assertThatThrownBy(() -> room.gradebook.queues(assignment.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> room.gradebook.release(assignment.id())).isInstanceOf(AccessDeniedException.class);
         assertThatThrownBy(() -> room.exports.grades(
-                        room.theClass().id(), Set.of(assignment.id()), ExportShape.CANVAS, Locale.ENGLISH))
+                        room.theClass().id(), Set.of(assignment.id()), ExportShape.CANVAS, Locale.ENGLISH, false))
                 .isInstanceOf(AccessDeniedException.class);
     }
 
@@ -244,7 +244,8 @@ class GradebookTest {
         room.atTheDesk();
         var id = room.theClass().id();
         room.rosters.apply(room.rosters.preview(id, "Name,Email\nZoë,zoe@example.org\nAdam,"), RosterChoices.NONE);
-        var export = room.exports.grades(id, Set.of(assignment.id()), ExportShape.MOODLE_BY_EMAIL, Locale.ENGLISH);
+        var export =
+                room.exports.grades(id, Set.of(assignment.id()), ExportShape.MOODLE_BY_EMAIL, Locale.ENGLISH, false);
         assertThat(new String(export.content(), StandardCharsets.UTF_8)
                         .substring(1)
                         .lines())

@@ -80,7 +80,7 @@ class HealthReviewsTest {
         assertThat(reviews.waive(id, deduction, "Again.")).isInstanceOf(MarkResult.Refused.class);
 
         assertThat(released.revision(classId)).isNotEqualTo(revision);
-        assertThat(released.findByClass(classId).getFirst().points().orElseThrow())
+        assertThat(released.findByClass(classId).getFirst().cell().points().orElseThrow())
                 .isEqualByComparingTo("100");
         assertThat(room.gradebook
                         .matrix(classId)

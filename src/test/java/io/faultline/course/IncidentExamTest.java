@@ -81,7 +81,7 @@ class IncidentExamTest extends IncidentClassFixture {
             assertThat(technology.counts()).isEqualTo(new OutcomeCounts(1, 1, 0, 0, 0));
         });
         byte[] export = room.exports
-                .grades(exam.classId(), Set.of(exam.id()), ExportShape.SPREADSHEET, Locale.US)
+                .grades(exam.classId(), Set.of(exam.id()), ExportShape.SPREADSHEET, Locale.US, false)
                 .content();
         assertThat(new String(export, StandardCharsets.UTF_8)).containsPattern("Zoë.*100");
         room.gradebook.release(exam.id());

@@ -107,8 +107,8 @@ class OneGradeTest {
                     .isEqualTo(grades);
             assertThat(sent.stream().filter(grade -> grade.assignment().equals(assignment.id())))
                     .as("learning platform")
-                    .allMatch(grade -> grade.possible() == expected.pinned.maximum())
-                    .map(ReleasedGrades.Grade::points)
+                    .allMatch(grade -> grade.assignment().lab().possible() == expected.pinned.maximum())
+                    .map(grade -> grade.cell().points())
                     .isEqualTo(expected.released ? grades : List.of());
             assertThat(LiveTexts.statuses(room, assignment))
                     .zipSatisfy(
@@ -208,7 +208,7 @@ class OneGradeTest {
         var all = term.assignments.keySet().stream().map(Assignment::id).collect(Collectors.toSet());
         return term.room
                 .exports
-                .grades(term.room.theClass().id(), all, shape, Locale.US)
+                .grades(term.room.theClass().id(), all, shape, Locale.US, false)
                 .content();
     }
 

@@ -48,7 +48,7 @@ class PracticeAssignmentTest {
         assertThat(course.points(lab)).isZero();
         assertThat(cell(lab)).isEqualTo(GradeCell.of(GradeCell.Status.IN_PROGRESS));
         assertThat(room.get(ReleasedGrades.class).findByClass(room.theClass().id()))
-                .allMatch(sent -> sent.points().isEmpty() && !sent.missing());
+                .allMatch(sent -> sent.cell().points().isEmpty() && !sent.cell().isMissing());
 
         Attempt second = school.start(lab, school.zoe);
         course.solve(second, _ -> true);

@@ -210,6 +210,8 @@ class RegradesTest {
 
         assertThat(room.gradebook.sheet(later).sheet().possible()).isEqualByComparingTo("70");
         assertThat(regrades.countLaterSubmissions(job.id())).isZero();
+        var assigned = new GivenAttempts(room.accounts.database.sql());
+        assertThat(assigned.findExcludedChecks(later)).containsExactly("empty");
 
         room.accounts
                 .database
@@ -217,6 +219,7 @@ class RegradesTest {
                 .sql("update regrade_job set lasting = false")
                 .update();
         assertThat(room.gradebook.sheet(later).sheet().possible()).isEqualByComparingTo("120");
+        assertThat(assigned.findExcludedChecks(later)).isEmpty();
         assertThat(regrades.countLaterSubmissions(job.id())).isOne();
     }
 

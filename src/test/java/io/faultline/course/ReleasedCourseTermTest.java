@@ -82,7 +82,7 @@ class ReleasedCourseTermTest {
         assertThat(services.audit.verify(services.tables.courseOf(CLASS))).isEqualTo(new AuditCheck.Whole(33));
         assertThat(services.assignments.of(CLASS)).hasSize(16);
         var released = Stream.of(1, 2, 15, 16).map(AssignmentId::new).collect(Collectors.toSet());
-        var export = services.exports.grades(CLASS, released, ExportShape.SPREADSHEET, Locale.US);
+        var export = services.exports.grades(CLASS, released, ExportShape.SPREADSHEET, Locale.US, false);
         assertThat(new String(export.content(), StandardCharsets.UTF_8))
                 .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-grades.csv")));
     }

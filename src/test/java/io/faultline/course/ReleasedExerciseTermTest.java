@@ -92,7 +92,7 @@ class ReleasedExerciseTermTest {
         assertThat(services.audit.verify(services.tables.courseOf(CLASS))).isEqualTo(new AuditCheck.Whole(14));
         var assignments =
                 services.assignments.of(CLASS).stream().map(Assignment::id).collect(Collectors.toSet());
-        var export = services.exports.grades(CLASS, assignments, ExportShape.SPREADSHEET, Locale.US);
+        var export = services.exports.grades(CLASS, assignments, ExportShape.SPREADSHEET, Locale.US, false);
         assertThat(new String(export.content(), StandardCharsets.UTF_8))
                 .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-grades.csv")));
         assertThat(services.get(Announcements.class).findSent(CLASS)).hasSize(1);

@@ -109,7 +109,7 @@ class ReleasedIncidentTermTest {
                 .map(Assignment::id)
                 .filter(id -> id.value() != 3)
                 .collect(Collectors.toSet());
-        var export = services.exports.grades(CLASS, released, ExportShape.SPREADSHEET, Locale.US);
+        var export = services.exports.grades(CLASS, released, ExportShape.SPREADSHEET, Locale.US, false);
         assertThat(new String(export.content(), StandardCharsets.UTF_8))
                 .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-grades.csv")));
         assertThat(services.get(SavedEnvironments.class).find(1)).isPresent();

@@ -123,7 +123,7 @@ class LtiOnTwoServersTest {
                 && TestLtiServices.respond(exchange, 403, "text/plain", ""));
 
         var takeover = race.after("from lti_line_item", () -> publish(room));
-        slow.get(LineItems.class).discover(platform, link, assignment);
+        slow.get(LineItems.class).discover(platform, link, assignment, BigDecimal.valueOf(100));
         takeover.join();
         award(ada, 2);
         publish(room);

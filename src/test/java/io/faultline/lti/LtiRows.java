@@ -4,6 +4,7 @@ import io.faultline.account.person.PersonId;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.grades.GradeCell;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,8 @@ public final class LtiRows {
                         link,
                         "3",
                         new ReleasedGrades.Grade(
-                                assignment.id(), learner, Optional.of(BigDecimal.ONE), 10, Optional.empty(), false));
+                                assignment, learner, GradeCell.graded(BigDecimal.ONE), Optional.empty(), List.of()),
+                        new ScoreValue(ScoreValue.Kind.GRADE, Optional.of(BigDecimal.ONE), 10, ""));
         room.accounts
                 .database
                 .sql()

@@ -30,13 +30,14 @@ class ScorePublisherTest extends ScoreTestBase {
         lti.launch("3", assignment.title());
         award(ada, "7.5");
         publish();
-        assertThat(lti.services.requests()).isEmpty();
+        assertThat(lti.services.requests()).containsExactly("/token", "/lineitems");
 
         room.gradebook.release(assignment.id());
         assertThat(status().count(ScoreState.PENDING)).isEqualTo(1);
         publish();
         publish();
-        assertThat(lti.services.requests()).containsExactly("/token", "/lineitems/1/lineitem/scores");
+        assertThat(lti.services.requests())
+                .containsExactly("/token", "/lineitems", "/token", "/lineitems/1/lineitem/scores");
         assertThat(lti.services.scores().getFirst().maximum())
                 .isEqualTo(assignment.lab().possible());
 

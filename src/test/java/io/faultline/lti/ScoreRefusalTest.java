@@ -36,7 +36,8 @@ class ScoreRefusalTest extends ScoreTestBase {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /scores | 422 | FAILED  | {"errors":{"message":"%s"}} | This assignment is still unpublished
+            /scores | 422 | PENDING | {"errors":{"message":"%s"}} | This assignment is still unpublished
+            /scores | 422 | FAILED  | {"errors":{"message":"%s"}} | User not found in course or is not a student
             /scores | 400 | PENDING | {"errors":{"message":"%s"}} | A before last updated timestamp of B
             /scores | 403 | PENDING | %s                          | 403 Forbidden (Rate Limit Exceeded)
             /scores | 403 | FAILED  | {"reason":"%s"}             | Invalid LTI id supplied

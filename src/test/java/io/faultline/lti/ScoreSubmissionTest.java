@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.course.Extensions;
 import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
-import io.faultline.course.audit.AuditKind;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Verdict;
 import java.time.Instant;
@@ -31,7 +30,7 @@ class ScoreSubmissionTest extends ScoreTestBase {
         award(ada, "9");
         award(bo, "2");
         publish();
-        assertThat(received()).containsExactly("3: 4", "3: 8", "3: 9", "4: 2");
+        assertThat(received()).containsExactly("3: 4", "3: 8", "4: 0", "3: 9", "4: 2");
         assertThat(lti.services.submissions("3")).containsExactly(first, second);
         assertThat(lti.services.submissions("4")).isEmpty();
 
@@ -80,7 +79,6 @@ class ScoreSubmissionTest extends ScoreTestBase {
 
     @Test
     void aZeroFollowsTheLearnersDueDateAndIsNoSubmission() {
-        lti.courses.setSendsZeros(classId, true);
         room.gradebook.release(assignment.id());
         publishAfter(DAY);
         assertThat(received()).isEmpty();
@@ -100,22 +98,16 @@ class ScoreSubmissionTest extends ScoreTestBase {
     }
 
     @Test
-    void zerosNeedTheSettingAndAReleaseAndAreClearedWithoutTheSetting() {
-        room.gradebook.release(assignment.id());
+    void zerosNeedAReleaseAndContinueAfterAnUnlinkingIsUndone() {
         publishAfter(2 * DAY);
-        room.gradebook.takeBackRelease(assignment.id(), "Released too early");
-        lti.courses.setSendsZeros(classId, true);
-        publish();
         assertThat(received()).isEmpty();
 
         assertThat(room.get(Undo.class).undo(lti.courses.unlink(classId))).isEmpty();
-        award(ada, "0");
         room.gradebook.release(assignment.id());
         publish();
-        lti.courses.setSendsZeros(classId, false);
-        publish();
-        assertThat(received()).containsExactly("3: 0", "4: 0", "4: cleared");
-        assertThat(room.audited(AuditKind.CLASS_CHANGED)).hasSize(2);
+
+        assertThat(received()).containsExactly("3: 0", "4: 0");
+        assertThat(status().total().pendingSwitch()).isEmpty();
     }
 
     @Test

@@ -228,7 +228,7 @@ public final class TestLtiPlatform implements AutoCloseable {
                 (List<Map<String, Object>>) Objects.requireNonNull(claims.get(DEEP_LINKING_CLAIM + "content_items"));
         for (Map<String, Object> item : items) {
             String title = String.valueOf(item.get("title"));
-            String lineItem = item.get("lineItem") instanceof Map<?, ?> column ? services.addColumn(column) : "";
+            String lineItem = item.get("lineItem") instanceof Map<?, ?> column ? services.addColumn(column, true) : "";
             activities.put(
                     title, new Activity(title, (Map<String, Object>) item.getOrDefault("custom", Map.of()), lineItem));
         }

@@ -40,7 +40,9 @@ public final class TestLtiServices {
     private static final String JSON = "application/json";
     private static final String NO_ATTEMPTS_LEFT = """
             {"errors":{"message":"The maximum number of allowed attempts has been reached for this submission"}}""";
-    private static final Pattern SCORES_PATH = Pattern.compile("/lineitems/(\\d+)/lineitem/scores");
+    private static final Pattern COLUMN_PATH = Pattern.compile("/lineitems/(\\d+)/lineitem(|/scores|/results)");
+    private static final String UNPUBLISHED = """
+            {"errors":{"type":"unprocessable_entity","message":"This assignment is still unpublished"}}""";
 
     /// A member of the course, whose status is `Active`, `Inactive` or `Deleted`.
     public record User(String id, String name, String role, String status) {}
@@ -49,13 +51,13 @@ public final class TestLtiServices {
     public record Score(
             String userId, String column, Optional<BigDecimal> points, int maximum, Instant timestamp, JsonNode json) {}
 
-    private record Column(String id, String label, String resourceId) {}
-
     private final String url;
     private final InstantSource clock;
     private final Supplier<String> toolKeySet;
     private final Map<String, User> users = new LinkedHashMap<>();
-    private final Map<Integer, Column> columns = new LinkedHashMap<>();
+    private final TestLtiGradebook gradebook = new TestLtiGradebook();
+    private final List<String> gradeScopes =
+            new ArrayList<>(List.of("lineitem", "lineitem.readonly", "result.readonly", "score"));
     private final Map<String, String> tokenScopes = new HashMap<>();
     private final Map<String, Instant> gradeTimes = new HashMap<>();
     private final List<Score> scores = new ArrayList<>();
@@ -64,6 +66,7 @@ public final class TestLtiServices {
     private int pageSize = 2;
     private int lastId;
     private int allowedAttempts = Integer.MAX_VALUE;
+    private boolean published = true;
     private String tokenAudience;
 
     /// Sees each request to a service first.
@@ -88,13 +91,27 @@ public final class TestLtiServices {
                 .flatMap(Score::points);
     }
 
+    public TestLtiGradebook gradebook() {
+        return gradebook;
+    }
+
+    /// Withdraws a scope of the grade service, such as `result.readonly`, from later launches and requests.
+    public synchronized void removeScope(String scope) {
+        gradeScopes.remove(scope);
+    }
+
+    /// While the assignments are not published, scores are refused as Canvas does.
+    public synchronized void setPublished(boolean published) {
+        this.published = published;
+    }
+
     /// Returns all accepted scores in their order.
     public synchronized List<Score> scores() {
         return List.copyOf(scores);
     }
 
     public synchronized List<String> columnLabels() {
-        return columns.values().stream().map(Column::label).toList();
+        return gradebook.columns().stream().map(TestLtiGradebook.Column::label).toList();
     }
 
     /// Returns the paths of all requests to the services.
@@ -111,16 +128,14 @@ public final class TestLtiServices {
     }
 
     public synchronized void removeColumns() {
-        columns.clear();
+        gradebook.columns().forEach(gradebook::remove);
     }
 
     /// Marks a grade as edited now, as when a teacher changes it in the platform.
     public synchronized void touchGrade(String userId, String column) {
-        columns.forEach((id, known) -> {
-            if (known.label().equals(column)) {
-                gradeTimes.put(id + "/" + userId, clock.instant());
-            }
-        });
+        gradebook.columns().stream()
+                .filter(known -> known.label().equals(column))
+                .forEach(known -> gradeTimes.put(known.number() + "/" + userId, clock.instant()));
     }
 
     public synchronized void setTokenAudience(String tokenAudience) {
@@ -178,19 +193,31 @@ public final class TestLtiServices {
     synchronized void clearScores() {
         scores.clear();
         gradeTimes.clear();
+        gradebook.clearGrades();
     }
 
-    synchronized String addColumn(Map<?, ?> lineItem) {
-        String id = url + "/lineitems/" + ++lastId + "/lineitem?type_id=1";
-        columns.put(
-                lastId,
-                new Column(id, String.valueOf(lineItem.get("label")), String.valueOf(lineItem.get("resourceId"))));
-        return id;
+    synchronized String addColumn(Map<?, ?> lineItem, boolean ofActivity) {
+        return urlOf(gradebook.add(++lastId, lineItem, ofActivity));
     }
 
-    Map<String, Object> claims(String lineItemUrl) {
+    private String urlOf(TestLtiGradebook.Column column) {
+        return url + "/lineitems/" + column.number() + "/lineitem?type_id=1";
+    }
+
+    private Map<String, Object> describe(TestLtiGradebook.Column column) {
+        return Map.of(
+                "id", urlOf(column),
+                "label", column.label(),
+                "resourceId", column.resourceId(),
+                "scoreMaximum", column.maximum(),
+                "resourceLinkId", column.ofActivity() ? String.valueOf(column.number()) : "");
+    }
+
+    synchronized Map<String, Object> claims(String lineItemUrl) {
         var grades = new HashMap<String, Object>();
-        grades.put("scope", List.of(AGS + "scope/lineitem", AGS + "scope/lineitem.readonly", AGS + "scope/score"));
+        grades.put(
+                "scope",
+                gradeScopes.stream().map(scope -> AGS + "scope/" + scope).toList());
         grades.put("lineitems", url + "/lineitems?type_id=1");
         if (!lineItemUrl.isEmpty()) {
             grades.put("lineitem", lineItemUrl);
@@ -227,35 +254,71 @@ public final class TestLtiServices {
         if (interceptor.intercept(exchange)) {
             return;
         }
-        Matcher scoresPath = SCORES_PATH.matcher(path);
+        Matcher columnPath = COLUMN_PATH.matcher(path);
         if (path.equals("/token")) {
             issueToken(exchange, TestLtiPlatform.parameters(body));
         } else if (path.equals("/members") && hasScope(exchange, NRPS + "scope/contextmembership.readonly")) {
             listMembers(exchange, Integer.parseInt(query.getOrDefault("from", "0")), contextId);
-        } else if (path.equals("/lineitems") && hasScope(exchange, AGS + "scope/lineitem")) {
+        } else if (path.equals("/lineitems")
+                && (hasGradeScope(exchange, "lineitem")
+                        || (body.isEmpty() && hasGradeScope(exchange, "lineitem.readonly")))) {
             Object result = body.isEmpty()
-                    ? columns.values()
-                    : Map.of("id", addColumn(JsonMapper.shared().readValue(body, Map.class)));
+                    ? gradebook.columns().stream().map(this::describe).toList()
+                    : Map.of("id", addColumn(JsonMapper.shared().readValue(body, Map.class), false));
             respond(
                     exchange,
                     body.isEmpty() ? 200 : 201,
                     JSON,
                     JsonMapper.shared().writeValueAsString(result));
-        } else if (exchange.getRequestMethod().equals("DELETE") && hasScope(exchange, AGS + "scope/lineitem")) {
-            boolean removed = columns.values().removeIf(column -> column.id().equals(url + exchange.getRequestURI()));
-            respond(exchange, removed ? 204 : 404, JSON, "");
-        } else if (scoresPath.matches() && query.containsKey("type_id") && hasScope(exchange, AGS + "scope/score")) {
-            boolean typed = "application/vnd.ims.lis.v1.score+json"
-                    .equals(exchange.getRequestHeaders().getFirst("Content-Type"));
-            int status = typed
-                    ? store(
-                            Integer.parseInt(scoresPath.group(1)),
-                            JsonMapper.shared().readTree(body))
-                    : 400;
-            respond(exchange, status, JSON, status == 422 ? NO_ATTEMPTS_LEFT : "");
+        } else if (columnPath.matches() && query.containsKey("type_id")) {
+            Optional<TestLtiGradebook.Column> column = gradebook.find(Integer.parseInt(columnPath.group(1)));
+            if (column.isEmpty()) {
+                respond(exchange, 404, JSON, "");
+            } else {
+                handleColumn(exchange, column.get(), columnPath.group(2), query, body);
+            }
         } else {
             respond(exchange, 401, JSON, "");
         }
+    }
+
+    private void handleColumn(
+            HttpExchange exchange, TestLtiGradebook.Column column, String part, Map<String, String> query, String body)
+            throws IOException {
+        String scope = Map.of("/scores", "score", "/results", "result.readonly").getOrDefault(part, "lineitem");
+        String request = hasGradeScope(exchange, scope) ? exchange.getRequestMethod() + part : "";
+        JsonMapper json = JsonMapper.shared();
+        switch (request) {
+            case "GET" -> respond(exchange, 200, JSON, json.writeValueAsString(describe(column)));
+            case "PUT" -> {
+                assertThat(json.readTree(body).path("label").asString()).isEqualTo(column.label());
+                gradebook.setMaximum(
+                        column, json.readTree(body).path("scoreMaximum").decimalValue());
+                respond(exchange, 200, JSON, body);
+            }
+            case "DELETE" -> {
+                assertThat(column.ofActivity()).isFalse();
+                gradebook.remove(column);
+                respond(exchange, 204, JSON, "");
+            }
+            case "GET/results" ->
+                respond(
+                        exchange,
+                        200,
+                        JSON,
+                        json.writeValueAsString(gradebook.results(column, Optional.ofNullable(query.get("user_id")))));
+            case "POST/scores" -> {
+                boolean typed = "application/vnd.ims.lis.v1.score+json"
+                        .equals(exchange.getRequestHeaders().getFirst("Content-Type"));
+                int status = !published ? 422 : typed ? store(column, json.readTree(body)) : 400;
+                respond(exchange, status, JSON, !published ? UNPUBLISHED : status == 422 ? NO_ATTEMPTS_LEFT : "");
+            }
+            default -> respond(exchange, 401, JSON, "");
+        }
+    }
+
+    private boolean hasGradeScope(HttpExchange exchange, String scope) {
+        return gradeScopes.contains(scope) && hasScope(exchange, AGS + "scope/" + scope);
     }
 
     private void issueToken(HttpExchange exchange, Map<String, String> form) throws IOException {
@@ -304,11 +367,8 @@ public final class TestLtiServices {
                 JsonMapper.shared().writeValueAsString(Map.of("context", Map.of("id", contextId), "members", members)));
     }
 
-    private int store(int columnId, JsonNode score) {
-        Column column = columns.get(columnId);
-        if (column == null) {
-            return 404;
-        }
+    private int store(TestLtiGradebook.Column column, JsonNode score) {
+        int columnId = column.number();
         String userId = score.path("userId").asString();
         if (!users.containsKey(userId) || !score.has("activityProgress")) {
             return 400;
@@ -327,6 +387,7 @@ public final class TestLtiServices {
                         && score.path("gradingProgress").asString().equals("FullyGraded")
                 ? Optional.of(score.path("scoreGiven").decimalValue())
                 : Optional.empty();
+        gradebook.store(column, userId, score);
         scores.add(new Score(
                 userId, column.label(), points, score.path("scoreMaximum").asInt(), timestamp, score));
         return 200;

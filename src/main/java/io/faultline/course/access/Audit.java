@@ -153,7 +153,7 @@ public final class Audit {
     /// assignment.
     public List<AuditEntry> about(Teaching.OwnAttempt own) {
         var attempt = own.attempt();
-        return tables.about(own.course(), attempt.assignment(), attempt.learner(), attempt.id());
+        return tables.about(own.course(), own.assignment(), attempt.learner(), attempt.id());
     }
 
     /// Returns the entries about a class, and for the administrator those about the server too; the latest first.

@@ -48,8 +48,23 @@ public final class Teaching {
         return require(access(id), permission);
     }
 
-    /// Returns an assignment of a class in which the caller has the permission.
+    /// Returns an assignment that has a lab, of a class in which the caller has the permission. A final exam has none.
     public Own own(AssignmentId id, ClassPermission permission) {
+        Own own = ownPartOrWhole(id, permission);
+        if (own.assignment().isFinalExam()) {
+            throw noSuch("assignment");
+        }
+        return own;
+    }
+
+    /// Returns what the dates, terms, exceptions and release of an assignment belong to: for a part, its final exam.
+    public Own ownWhole(AssignmentId id, ClassPermission permission) {
+        Own own = ownPartOrWhole(id, permission);
+        return new Own(own.course(), assignments.wholeOf(own.assignment()));
+    }
+
+    /// Returns any assignment of a class in which the caller has the permission.
+    public Own ownPartOrWhole(AssignmentId id, ClassPermission permission) {
         var assignment = assignments.find(id).orElseThrow(() -> noSuch("assignment"));
         var access =
                 tables.findAccess(assignment.classId(), current.require().id()).orElseThrow(() -> noSuch("assignment"));

@@ -149,14 +149,13 @@ public class ClassLifecycle {
 
     private int copyAssignments(ClassId source, ClassId copy, ClassCopyPlan plan) {
         var copies = new LinkedHashMap<AssignmentId, AssignmentId>();
-        for (Assignment assignment : assignments.of(source)) {
+        List<Assignment> all = assignments.of(source);
+        for (Assignment assignment : all) {
             Dates dates = plan.shift(assignment.dates());
-            copies.put(
-                    assignment.id(),
-                    assignments.copy(assignment.id(), copy, assignment.title(), dates, clock.instant()));
+            copies.putAll(assignments.copy(assignment, copy, assignment.title(), dates, clock.instant()));
         }
         copiers.forEach(copier -> copier.copyAssignments(copies));
-        return copies.size();
+        return all.size();
     }
 
     /// Reads the class again under the lock of its course, so that concurrent changes see each other.

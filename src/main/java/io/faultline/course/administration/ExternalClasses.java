@@ -61,6 +61,15 @@ public final class ExternalClasses {
         return assignments.of(id);
     }
 
+    /// Returns the assignments of a class, and the parts of its final exams.
+    public List<Assignment> assignmentsWithPartsOf(ClassId id) {
+        return assignments.withParts(id);
+    }
+
+    public Optional<CourseClass> findClass(ClassId id) {
+        return classes.findClass(id);
+    }
+
     public Optional<ClassAccess> findAccess(ClassId id, PersonId person) {
         return classes.findAccess(id, person);
     }

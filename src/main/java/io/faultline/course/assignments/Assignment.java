@@ -6,10 +6,11 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A lab that a class has been given.
+/// A lab that a class has been given, or a final exam, or one of its parts.
 ///
 /// @param canvasId   Canvas's own number of the column that the grades go to; empty where none is known
 /// @param releasedAt since when learners see what people gave for it
+/// @param exam the final exam that it is a part of
 public record Assignment(
         AssignmentId id,
         ClassId classId,
@@ -24,7 +25,8 @@ public record Assignment(
         String canvasId,
         Optional<Instant> releasedAt,
         EditedRubrics rubrics,
-        AssignmentKind kind) {
+        AssignmentKind kind,
+        Optional<AssignmentId> exam) {
 
     /// Creates an assignment that uses the rubrics of its lab.
     public Assignment(
@@ -54,15 +56,30 @@ public record Assignment(
                 canvasId,
                 releasedAt,
                 EditedRubrics.NONE,
-                AssignmentKind.GRADED);
+                AssignmentKind.GRADED,
+                Optional.empty());
     }
 
     public boolean isPractice() {
         return kind == AssignmentKind.PRACTICE;
     }
 
-    public boolean isPartOfFinalExam() {
+    public boolean isFinalExam() {
         return kind == AssignmentKind.FINAL_EXAM;
+    }
+
+    public boolean isPartOfFinalExam() {
+        return kind == AssignmentKind.EXAM_PART;
+    }
+
+    /// Returns the ID of the final exam for one of its parts, and otherwise its own.
+    public AssignmentId wholeId() {
+        return exam.orElse(id);
+    }
+
+    /// Returns the title of a part without that of its exam, as `incident 1` for `Final exam: incident 1`.
+    public String partName() {
+        return title.substring(title.lastIndexOf(':') + 1).strip();
     }
 
     public boolean isReleased() {

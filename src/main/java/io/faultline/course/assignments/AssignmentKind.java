@@ -8,6 +8,8 @@ public enum AssignmentKind {
     GRADED,
     /// Done or not done, with all feedback and Undo. It is released from the start.
     PRACTICE,
-    /// A part of the one final exam of its class. The parts share their dates, pauses, extensions and release.
-    FINAL_EXAM
+    /// One assignment with parts and no lab of its own. It has the dates, terms, exceptions, release and weight.
+    FINAL_EXAM,
+    /// A lab of a final exam. It has the attempts, scores, overrides and regrades, and its weight is its share.
+    EXAM_PART
 }

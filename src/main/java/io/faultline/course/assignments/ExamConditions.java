@@ -9,7 +9,8 @@ import java.util.Optional;
 /// @param remaining the time left in the open attempt, if it has a deadline
 /// @param paused whether a supervisor has paused the exam for this learner
 /// @param endedByRelease whether the grades are released and the learner has no make-up to start
-/// @param withheld whether a final exam closes this practice until its release, or this part while another is open
+/// @param withheld whether a final exam closes this practice until its release, or this part until the others
+///     are submitted
 public record ExamConditions(
         Optional<Duration> timeLimit,
         Optional<Duration> remaining,

@@ -106,7 +106,7 @@ public final class ExamPolicy implements AttemptPolicy {
             // With a join on `attempt`, PostgreSQL tends to read that table from its first row.
             Long[] array = ids.toArray(Long[]::new);
             sql.sql("""
-                            select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at,
+                            select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at, t.sitting,
                               (select p.handed_in_at from attempt p where p.id = t.attempt_id) as handed_in_at,
                               (a.assignment_kind = 'PRACTICE' and exists (select 1 from assignment f
                                 where f.class_id = a.class_id and f.assignment_kind = 'FINAL_EXAM' and f.released_at is null

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Everything that decides the deadlines of one assignment, as read at one instant. Outside Exam mode, only the
 /// learner's exception does.
@@ -28,6 +30,7 @@ public final class ExamSchedule {
     private final Map<AttemptId, TimeLimit> attemptLimits;
     private final Map<Optional<PersonId>, List<ExamTables.Pause>> pauses;
     private final MakeUpDates makeUps;
+    private final Supplier<Sittings> sittings;
     private final Stoppages downtime;
     private final Instant now;
 
@@ -39,6 +42,7 @@ public final class ExamSchedule {
             Map<AttemptId, TimeLimit> attemptLimits,
             List<ExamTables.Pause> pauses,
             MakeUpDates makeUps,
+            Supplier<Sittings> sittings,
             Stoppages downtime,
             Instant now) {
         this.assignment = assignment;
@@ -48,6 +52,7 @@ public final class ExamSchedule {
         this.attemptLimits = attemptLimits;
         this.pauses = pauses.stream().collect(Collectors.groupingBy(ExamTables.Pause::learner));
         this.makeUps = makeUps;
+        this.sittings = SingletonSupplier.of(sittings);
         this.downtime = downtime;
         this.now = now;
     }
@@ -72,10 +77,6 @@ public final class ExamSchedule {
                 Optional.of(attempt.openedAt()));
     }
 
-    LearnerTiming withDates(AssignedAttempt attempt, Optional<Allowance> allowance, Dates dates) {
-        return withSettings(attempt, allowance, dates, assignment.late(), limitMinutes);
-    }
-
     /// Returns the deadlines that an open attempt would have with another percentage of extra time.
     LearnerTiming withExtraTime(AssignedAttempt attempt, Optional<Allowance> allowance, int percent) {
         return timing(attempt, allowance, limitMinutes.map(limit -> new TimeLimit(limit, percent)));
@@ -98,7 +99,34 @@ public final class ExamSchedule {
         return assignment.mode() == Mode.EXAM && assignment.isReleased() && !hasMakeUp(learner);
     }
 
-    /// Returns the attempts of a learner who has started `used` of them. A make-up is exactly one more.
+    /// Returns how many attempts a learner has used, who has started so many. In a final exam, those are the sittings
+    /// before the one in which they would start this part next.
+    public int used(PersonId learner, int started) {
+        return assignment.isPartOfFinalExam() ? nextSitting(learner) - 1 : started;
+    }
+
+    /// Returns the sitting of a learner's next attempt, which is always 1 outside a final exam.
+    public int nextSitting(PersonId learner) {
+        int current = currentSitting(learner);
+        if (hasMakeUp(learner)) {
+            return makeUps.sittings().getOrDefault(learner, current + 1);
+        }
+        return sittings.get().lacks(learner, assignment.id()) ? current : current + 1;
+    }
+
+    /// Returns the last sitting of a final exam that a learner has started, or 0.
+    public int currentSitting(PersonId learner) {
+        return sittings.get().current(learner);
+    }
+
+    /// Returns whether a learner must finish their sitting of a final exam before they can repeat this part.
+    public boolean awaitsOtherParts(PersonId learner) {
+        return !hasMakeUp(learner)
+                && sittings.get().isUnfinished(learner)
+                && !sittings.get().lacks(learner, assignment.id());
+    }
+
+    /// Returns the attempts of a learner who has [#used] so many. A make-up is exactly one more.
     public AttemptRule attempts(PersonId learner, Optional<Allowance> allowance, int used) {
         return hasMakeUp(learner)
                 ? new AttemptRule(
@@ -108,7 +136,8 @@ public final class ExamSchedule {
     }
 
     /// Returns whether the release, the dates and the number of attempts let a learner start one, now or later.
-    public boolean canStart(PersonId learner, Optional<Allowance> allowance, int used) {
+    public boolean canStart(PersonId learner, Optional<Allowance> allowance, int started) {
+        int used = used(learner, started);
         return !isEndedByRelease(learner)
                 && attempts(learner, allowance, used).allows(used + 1)
                 && beforeStart(learner, allowance).closedSince().isEmpty();

@@ -69,13 +69,15 @@ public final class ExamSchedules {
                     Map.of(),
                     List.of(),
                     MakeUpDates.NONE,
+                    () -> Sittings.NONE,
                     new Stoppages(List.of()),
                     now);
         }
+        List<Assignment> parts = assignments.partsOf(assignment);
         return new ExamSchedule(
                 assignment,
                 tables.settings(assignment).limitMinutes(),
-                assignments.partsOf(assignment).stream()
+                parts.stream()
                         .filter(part -> !part.id().equals(assignment.id()))
                         .mapToInt(part -> tables.settings(part).limitMinutes().orElse(0))
                         .sum(),
@@ -83,6 +85,7 @@ public final class ExamSchedules {
                 tables.attemptLimits(assignment.id(), learner),
                 tables.pauses(assignment.id()),
                 makeUps.read(assignment),
+                () -> assignment.isPartOfFinalExam() ? tables.sittings(parts, learner) : Sittings.NONE,
                 downtime.get(),
                 now);
     }

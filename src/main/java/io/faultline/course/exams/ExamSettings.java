@@ -22,6 +22,9 @@ public record ExamSettings(
     public static final int MAX_MINUTES = 24 * 60;
     public static final int MAX_EXTRA_PERCENT = 300;
 
+    /// The first settings of a final exam, whose parts have the time limits.
+    public static final ExamSettings CLOSED_BOOK = new ExamSettings(Optional.empty(), true, true, true, true);
+
     /// Returns the settings of an assignment that has none stored. Existing exams depend on these values.
     public static ExamSettings defaults(Mode mode) {
         return new ExamSettings(Optional.empty(), mode == Mode.EXAM, false, false, mode == Mode.EXAM);
@@ -30,7 +33,11 @@ public record ExamSettings(
     /// Returns the first settings of a part of the final exam: closed book, 20 minutes for an incident and 60 for the
     /// build.
     public static ExamSettings ofFinalExam(Lab part) {
-        return new ExamSettings(Optional.of(part.isIncident() ? 20 : 60), true, true, true, true);
+        return CLOSED_BOOK.withLimit(Optional.of(part.isIncident() ? 20 : 60));
+    }
+
+    public ExamSettings withLimit(Optional<Integer> minutes) {
+        return new ExamSettings(minutes, withholdLab, closeAdvisor, closeSandbox, closeOtherAttempts);
     }
 
     /// Returns a copy that closes nothing else during an exam, or everything that its lab does not need.

@@ -1,10 +1,14 @@
 package io.faultline.course.exams;
 
 import io.faultline.account.person.Person;
+import io.faultline.account.person.PersonId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// An exam as its supervisor sees it.
 ///
@@ -13,6 +17,14 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
 
     public ExamStatus {
         learners = List.copyOf(learners);
+    }
+
+    /// Combines the status of two parts of a final exam.
+    ExamStatus with(ExamStatus part) {
+        Map<PersonId, Learner> combined = new LinkedHashMap<>();
+        Stream.concat(learners.stream(), part.learners.stream())
+                .forEach(one -> combined.merge(one.person().id(), one, Learner::with));
+        return new ExamStatus(paused, List.copyOf(combined.values()));
     }
 
     public enum Progress {
@@ -35,5 +47,18 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
             int extraPercent,
             Optional<Duration> remaining,
             boolean canStart,
-            Optional<Instant> makeUpCloses) {}
+            Optional<Instant> makeUpCloses) {
+
+        private Learner with(Learner part) {
+            boolean open = progress == Progress.IN_PROGRESS || progress == Progress.TIME_UP;
+            return new Learner(
+                    person,
+                    open || part.progress == Progress.NOT_STARTED ? progress : part.progress,
+                    paused,
+                    extraPercent,
+                    remaining.or(part::remaining),
+                    canStart || part.canStart,
+                    makeUpCloses.or(part::makeUpCloses));
+        }
+    }
 }

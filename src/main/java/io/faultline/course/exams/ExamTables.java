@@ -1,5 +1,7 @@
 package io.faultline.course.exams;
 
+import static io.faultline.course.store.AssignmentTables.WHOLE_ID;
+
 import io.faultline.account.person.PersonId;
 import io.faultline.course.access.ClassCopier;
 import io.faultline.course.assignments.Assignment;
@@ -16,7 +18,8 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// The tables `exam_settings`, `exam_extra_time` and `exam_pause`, and the limits in `assigned_attempt`.
+/// The tables `exam_settings`, `exam_extra_time` and `exam_pause`, and the limits in `assigned_attempt`. The pauses
+/// of a part are those of its final exam.
 @Component
 public final class ExamTables implements ClassCopier {
 
@@ -119,9 +122,23 @@ public final class ExamTables implements ClassCopier {
         return limits;
     }
 
+    /// Returns the sittings of a final exam, of one learner or of all.
+    Sittings sittings(List<Assignment> parts, Optional<PersonId> learner) {
+        Map<PersonId, Map<AssignmentId, Integer>> latest = new HashMap<>();
+        sql.sql("select learner_id, assignment_id, sitting from assigned_attempt where assignment_id in (:parts)"
+                        + (learner.isPresent() ? " and learner_id = :learner" : ""))
+                .param("parts", parts.stream().map(part -> part.id().value()).toList())
+                .param("learner", learner.map(PersonId::value).orElse(null))
+                .query(row -> {
+                    latest.computeIfAbsent(new PersonId(row.getLong(1)), _ -> new HashMap<>())
+                            .merge(new AssignmentId(row.getLong(2)), row.getInt(3), Math::max);
+                });
+        return new Sittings(parts.size(), latest);
+    }
+
     List<Pause> pauses(AssignmentId id) {
-        return sql.sql("select learner_id, started_at, ended_at from exam_pause where assignment_id = ?")
-                .param(id.value())
+        return sql.sql("select learner_id, started_at, ended_at from exam_pause where assignment_id = " + WHOLE_ID)
+                .param("id", id.value())
                 .query((row, _) -> new Pause(
                         Optional.ofNullable(row.getObject("learner_id", Long.class))
                                 .map(PersonId::new),
@@ -139,7 +156,8 @@ public final class ExamTables implements ClassCopier {
                         pause.learner().equals(learner) && pause.endedAt().isEmpty())) {
             return false;
         }
-        sql.sql("insert into exam_pause (assignment_id, learner_id, started_at) values (:id, :learner, :now)")
+        sql.sql("insert into exam_pause (assignment_id, learner_id, started_at) values (" + WHOLE_ID
+                        + ", :learner, :now)")
                 .param("id", id.value())
                 .param("learner", learner.map(PersonId::value).orElse(null))
                 .param("now", now.atOffset(ZoneOffset.UTC))
@@ -151,7 +169,7 @@ public final class ExamTables implements ClassCopier {
     public boolean resume(AssignmentId id, Optional<PersonId> learner, Instant now) {
         int ended = sql.sql("""
                         update exam_pause set ended_at = :now
-                        where assignment_id = :id and ended_at is null and coalesce(learner_id, 0) = :learner""")
+                        where ended_at is null and coalesce(learner_id, 0) = :learner and assignment_id =\s""" + WHOLE_ID)
                 .param("id", id.value())
                 .param("learner", learner.map(PersonId::value).orElse(0L))
                 .param("now", now.atOffset(ZoneOffset.UTC))

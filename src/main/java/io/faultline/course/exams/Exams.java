@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
@@ -72,10 +73,11 @@ public class Exams {
 
     @ForInstructors
     public ExamSettings settings(AssignmentId id) {
-        return tables.settings(teaching.own(id, ClassPermission.VIEW).assignment());
+        return tables.settings(teaching.ownPartOrWhole(id, ClassPermission.VIEW).assignment());
     }
 
-    /// Changes the settings, also for open attempts.
+    /// Changes the settings, also for open attempts. In a final exam, each part has its own time limit, and the
+    /// restrictions are those of the whole exam.
     ///
     /// @return why nothing was changed; empty on success
     @ForInstructors
@@ -92,14 +94,14 @@ public class Exams {
     }
 
     private Optional<String> save(AssignmentId id, ExamSettings settings, boolean initial) {
-        var own = teaching.own(id, ClassPermission.MANAGE);
+        var own = teaching.ownPartOrWhole(id, ClassPermission.MANAGE);
         var problem =
                 settings.problem(own.assignment().lab().id(), own.assignment().mode());
         if (problem.isEmpty()) {
             change(own.course(), () -> {
                 var before = tables.settings(own.assignment());
                 if (!before.equals(settings)) {
-                    tables.save(id, settings);
+                    store(own.assignment(), settings);
                     audit.append(
                             own.course(),
                             new Audit.Note(
@@ -114,10 +116,23 @@ public class Exams {
         return problem;
     }
 
+    private void store(Assignment named, ExamSettings settings) {
+        Set<Assignment> all = new LinkedHashSet<>(assignments.partsOf(named));
+        all.add(assignments.wholeOf(named));
+        for (Assignment one : all) {
+            boolean ownLimit = one.id().equals(named.id()) && !one.isFinalExam();
+            tables.save(
+                    one.id(),
+                    ownLimit
+                            ? settings
+                            : settings.withLimit(tables.settings(one).limitMinutes()));
+        }
+    }
+
     /// Returns the assignments of a class that are set to withhold their lab and are not released.
     @ForInstructors
     public List<Assignment> withholding(ClassId id) {
-        return assignments.of(teaching.own(id, ClassPermission.VIEW).id()).stream()
+        return assignments.withLabs(teaching.own(id, ClassPermission.VIEW).id()).stream()
                 .filter(one -> !one.isReleased() && tables.settings(one).withholdLab())
                 .toList();
     }
@@ -156,20 +171,18 @@ public class Exams {
     /// @return why nothing was changed; empty on success
     @ForInstructors
     public Optional<String> setPaused(AssignmentId id, Optional<PersonId> learner, boolean paused) {
-        var own = teaching.own(id, ClassPermission.SUPERVISE);
+        var own = teaching.ownWhole(id, ClassPermission.SUPERVISE);
         requireEnrolled(own.assignment().classId(), learner.stream().toList());
         if (own.assignment().mode() != Mode.EXAM) {
             return Optional.of("Only an exam can be paused.");
         }
         change(own.course(), () -> {
             Instant now = clock.instant();
-            for (Assignment part : assignments.partsOf(own.assignment())) {
-                if (paused ? tables.pause(part.id(), learner, now) : tables.resume(part.id(), learner, now)) {
-                    var subject = learner.map(one -> AuditSubject.of(part.id(), one))
-                            .orElseGet(() -> AuditSubject.of(part.id()));
-                    var kind = paused ? AuditKind.EXAM_PAUSED : AuditKind.EXAM_RESUMED;
-                    audit.append(own.course(), new Audit.Note(kind, subject, "", "", ""));
-                }
+            AssignmentId exam = own.assignment().id();
+            if (paused ? tables.pause(exam, learner, now) : tables.resume(exam, learner, now)) {
+                var subject = learner.map(one -> AuditSubject.of(exam, one)).orElseGet(() -> AuditSubject.of(exam));
+                var kind = paused ? AuditKind.EXAM_PAUSED : AuditKind.EXAM_RESUMED;
+                audit.append(own.course(), new Audit.Note(kind, subject, "", "", ""));
             }
         });
         return Optional.empty();
@@ -178,7 +191,17 @@ public class Exams {
     /// Returns the progress and remaining time of all enrolled learners, by name.
     @ForInstructors
     public ExamStatus status(AssignmentId id) {
-        var assignment = teaching.own(id, ClassPermission.VIEW).assignment();
+        var named = teaching.ownPartOrWhole(id, ClassPermission.VIEW).assignment();
+        return named.isFinalExam()
+                ? assignments.partsOf(named).stream()
+                        .map(this::statusOf)
+                        .reduce(ExamStatus::with)
+                        .orElseThrow()
+                : statusOf(named);
+    }
+
+    private ExamStatus statusOf(Assignment assignment) {
+        AssignmentId id = assignment.id();
         var schedule = schedules.of(assignment);
         boolean classOpen =
                 teaching.own(assignment.classId(), ClassPermission.VIEW).isOpen();

@@ -15,6 +15,7 @@ import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseId;
 import io.faultline.course.classes.Member;
 import io.faultline.course.store.AssignedAttempts;
+import io.faultline.course.store.AssignmentTables;
 import io.faultline.lab.Mode;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
 /// Lets chosen learners sit an exam once more after its grades are released. Each call is one transaction, with an
-/// audit entry for each learner.
+/// audit entry for each learner. A make-up of a final exam is a whole sitting.
 @Service
 public class MakeUpExams {
 
@@ -38,6 +39,7 @@ public class MakeUpExams {
 
     private final Teaching teaching;
     private final MakeUpTable table;
+    private final AssignmentTables assignments;
     private final AssignedAttempts attempts;
     private final ClassRoll roll;
     private final Audit audit;
@@ -46,12 +48,14 @@ public class MakeUpExams {
     MakeUpExams(
             Teaching teaching,
             MakeUpTable table,
+            AssignmentTables assignments,
             AssignedAttempts attempts,
             ClassRoll roll,
             Audit audit,
             InstantSource clock) {
         this.teaching = teaching;
         this.table = table;
+        this.assignments = assignments;
         this.attempts = attempts;
         this.roll = roll;
         this.audit = audit;
@@ -63,7 +67,9 @@ public class MakeUpExams {
     /// @return why nothing was changed; empty on success
     @ForInstructors
     public Optional<String> grant(AssignmentId id, Collection<PersonId> learners, int hours, String reason) {
-        CourseId course = teaching.own(id, ClassPermission.MANAGE).course();
+        Teaching.Own own = teaching.ownWhole(id, ClassPermission.MANAGE);
+        CourseId course = own.course();
+        AssignmentId exam = own.assignment().id();
         return audit.change(course, () -> {
             Optional<String> problem = validate(id, learners, hours).or(() -> Reason.fault(reason));
             if (problem.isEmpty()) {
@@ -73,7 +79,7 @@ public class MakeUpExams {
                 for (PersonId learner : new LinkedHashSet<>(learners)) {
                     table.grant(id, learner, opens, closes);
                     notes.add(new Audit.Note(
-                            AuditKind.MAKE_UP_GRANTED, AuditSubject.of(id, learner), "", "closes " + closes, reason));
+                            AuditKind.MAKE_UP_GRANTED, AuditSubject.of(exam, learner), "", "closes " + closes, reason));
                 }
                 audit.append(course, notes);
             }
@@ -84,12 +90,14 @@ public class MakeUpExams {
     /// Revokes the learners' make-ups that have not been started, and returns their number.
     @ForInstructors
     public int revoke(AssignmentId id, Collection<PersonId> learners) {
-        CourseId course = teaching.own(id, ClassPermission.MANAGE).course();
+        Teaching.Own own = teaching.ownWhole(id, ClassPermission.MANAGE);
+        CourseId course = own.course();
+        AssignmentId exam = own.assignment().id();
         return audit.change(course, () -> {
             List<Audit.Note> notes = new ArrayList<>();
             for (PersonId learner : learners) {
                 if (table.revoke(id, learner)) {
-                    notes.add(new Audit.Note(AuditKind.MAKE_UP_REVOKED, AuditSubject.of(id, learner), "", "", ""));
+                    notes.add(new Audit.Note(AuditKind.MAKE_UP_REVOKED, AuditSubject.of(exam, learner), "", "", ""));
                 }
             }
             audit.append(course, notes);
@@ -104,7 +112,7 @@ public class MakeUpExams {
     }
 
     private Optional<String> validate(AssignmentId id, Collection<PersonId> learners, int hours) {
-        Assignment exam = teaching.own(id, ClassPermission.MANAGE).assignment();
+        Assignment exam = teaching.ownWhole(id, ClassPermission.MANAGE).assignment();
         Set<PersonId> enrolled = roll.of(exam.classId()).stream()
                 .filter(Member::isIn)
                 .map(member -> member.person().id())
@@ -124,7 +132,9 @@ public class MakeUpExams {
         if (hours < 1 || hours > MAX_HOURS) {
             return Optional.of("A make-up can be open for 1 to " + MAX_HOURS + " hours, not " + hours + ".");
         }
-        return attempts.unsubmitted(id).stream().anyMatch(attempt -> learners.contains(attempt.learner()))
+        return assignments.partsOf(exam).stream()
+                        .flatMap(part -> attempts.unsubmitted(part.id()).stream())
+                        .anyMatch(attempt -> learners.contains(attempt.learner()))
                 ? Optional.of("A selected learner is still sitting this exam. Wait until the attempt is submitted.")
                 : Optional.empty();
     }

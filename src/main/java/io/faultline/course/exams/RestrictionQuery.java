@@ -110,10 +110,10 @@ final class RestrictionQuery {
             List<OpenExam> own = Stream.concat(
                             open.stream()
                                     .filter(attempt -> attempt.assignment() == source.id())
-                                    .map(attempt -> source.toExam(attempt.id(), false)),
+                                    .map(attempt -> source.toExam(attempt.id())),
                             submittedParts.stream()
                                     .filter(part -> part.assignmentId() == source.id())
-                                    .map(part -> source.toExam(new AttemptId(part.attemptId()), true)))
+                                    .map(source::toExam))
                     .distinct()
                     .toList();
             for (OpenExam exam : own) {

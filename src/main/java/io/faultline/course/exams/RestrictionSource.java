@@ -24,20 +24,25 @@ record RestrictionSource(
 
     private static final String SOURCES = """
             select a.id, a.class_id, a.lab_id, a.title, s.close_advisor, s.close_sandbox,
-                (a.assignment_kind = 'FINAL_EXAM' and a.released_at is null and a.opens_at <= :now) as final_running,
+                (a.exam_id is not null and (a.released_at is null and a.opens_at <= :now or exists (
+                    select 1 from exam_make_up m where m.assignment_id = a.exam_id and m.sitting is not null
+                ))) as final_running,
                 (a.removed_at is null and coalesce(s.close_other_attempts, true)) as close_others,
                 (a.released_at is null and coalesce(s.withhold_lab, true)
-                    and (a.assignment_kind <> 'FINAL_EXAM' or a.opens_at <= :now)
+                    and (a.exam_id is null or a.opens_at <= :now)
                     and (not c.copied or exists (select 1 from assignment b
                         where b.class_id = c.id and b.taken_back_at is null and b.opens_at <= :now))) as withholds,
-                (coalesce(s.withhold_lab, true) and exists (
+                (coalesce(s.withhold_lab, true) and (exists (
+                    select 1 from exam_make_up m
+                    where m.assignment_id = a.exam_id and m.sitting is not null and m.closes_at > :now
+                ) or exists (
                     select 1 from assigned_attempt t where t.assignment_id = a.id and t.make_up_closes_at > :now
                         and (select p.handed_in_at from attempt p where p.id = t.attempt_id) is null
-                )) as make_up_running
+                ))) as make_up_running
             from assignment a join course_class c on c.id = a.class_id
                 left join exam_settings s on s.assignment_id = a.id
             where a.taken_back_at is null and c.archived_at is null and c.deleted_at is null
-                and (a.mode = 'EXAM' or (s.withhold_lab and a.released_at is null))
+                and a.assignment_kind <> 'FINAL_EXAM' and (a.mode = 'EXAM' or (s.withhold_lab and a.released_at is null))
             order by a.id""";
 
     static List<RestrictionSource> findAll(JdbcClient sql, Instant now) {
@@ -57,7 +62,11 @@ record RestrictionSource(
                 .list();
     }
 
-    OpenExam toExam(AttemptId attempt, boolean betweenParts) {
-        return new OpenExam(attempt, lab, title, others, betweenParts);
+    OpenExam toExam(AttemptId attempt) {
+        return new OpenExam(attempt, lab, title, others, false, false);
+    }
+
+    OpenExam toExam(UnfinishedFinalExams.Part submitted) {
+        return new OpenExam(new AttemptId(submitted.attemptId()), lab, title, others, true, submitted.released());
     }
 }

@@ -63,15 +63,13 @@ public class RunningAttempts {
         this.clock = clock;
     }
 
-    /// Returns the attempts that these settings of an assignment would end.
+    /// Returns the attempts that these settings of an assignment, or of one part of a final exam, would end.
     @ForInstructors
     public List<EndingAttempt> endedBySettings(
             AssignmentId id, Dates dates, LateRule late, Optional<Integer> limitMinutes) {
-        return findEndedInParts(
-                id,
-                (schedule, attempt, allowance) -> attempt.assignment().equals(id)
-                        ? schedule.withSettings(attempt, allowance, dates, late, limitMinutes)
-                        : schedule.withDates(attempt, allowance, dates));
+        return findEnded(
+                teaching.own(id, ClassPermission.MANAGE).assignment(),
+                (schedule, attempt, allowance) -> schedule.withSettings(attempt, allowance, dates, late, limitMinutes));
     }
 
     /// Returns the attempts that would end if these learners had this extension instead of their current one.
@@ -94,7 +92,7 @@ public class RunningAttempts {
         Change change = (schedule, attempt, allowance) -> learners.contains(attempt.learner())
                 ? schedule.withExtraTime(attempt, allowance, percent)
                 : schedule.of(attempt, allowance);
-        return assignments.of(teaching.own(id, ClassPermission.MANAGE).id()).stream()
+        return assignments.withLabs(teaching.own(id, ClassPermission.MANAGE).id()).stream()
                 .flatMap(assignment -> findEnded(assignment, change).stream())
                 .toList();
     }
@@ -102,13 +100,13 @@ public class RunningAttempts {
     /// Returns all running attempts of a class, which become read-only if it is archived.
     @ForInstructors
     public List<EndingAttempt> endedByArchiving(ClassId id) {
-        return assignments.of(teaching.own(id, ClassPermission.ADMINISTER).id()).stream()
+        return assignments.withLabs(teaching.own(id, ClassPermission.ADMINISTER).id()).stream()
                 .flatMap(assignment -> findEnded(assignment, Optional.empty()).stream())
                 .toList();
     }
 
     private List<EndingAttempt> findEndedInParts(AssignmentId id, Change change) {
-        return assignments.partsOf(teaching.own(id, ClassPermission.MANAGE).assignment()).stream()
+        return assignments.partsOf(teaching.ownWhole(id, ClassPermission.MANAGE).assignment()).stream()
                 .flatMap(part -> findEnded(part, change).stream())
                 .toList();
     }

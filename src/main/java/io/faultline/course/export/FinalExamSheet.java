@@ -6,7 +6,7 @@ import java.util.List;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.NullMarked;
 
-/// Writes the outcome of the final exam, which the points of its parts alone do not show.
+/// Writes the details of a final exam: the reason for each outcome, the subjects and the points of the parts.
 @NullMarked
 final class FinalExamSheet {
 
@@ -17,6 +17,9 @@ final class FinalExamSheet {
         int totalColumn = headings.size();
         headings.addAll(List.of("Total (%)", "Result"));
         results.getFirst().subjects().forEach(subject -> headings.add(subject.name()));
+        results.getFirst()
+                .parts()
+                .forEach(part -> headings.add(part.assignment().title()));
         for (int column = 0; column < headings.size(); column++) {
             GradeWorkbook.text(sheet, 0, column, headings.get(column));
             sheet.style(0, column).bold().wrapText(true).set();
@@ -28,12 +31,23 @@ final class FinalExamSheet {
         for (FinalExamResult result : results) {
             row++;
             GradeWorkbook.writeIdentity(sheet, row, result.learner());
-            sheet.value(row, totalColumn, result.percent().orElse(null));
+            sheet.value(
+                    row,
+                    totalColumn,
+                    result.cell().points().or(result.cell()::countedPoints).orElse(null));
             sheet.style(row, totalColumn).bold().format("0.00").set();
             GradeWorkbook.text(sheet, row, totalColumn + 1, result.outcome().label());
             int column = totalColumn + 2;
             for (FinalExamResult.Subject subject : result.subjects()) {
                 GradeWorkbook.text(sheet, row, column++, subject.label());
+            }
+            for (FinalExamResult.Part part : result.parts()) {
+                if (part.cell().points().isPresent()) {
+                    sheet.value(row, column++, part.cell().points().get());
+                } else {
+                    GradeWorkbook.text(
+                            sheet, row, column++, part.cell().status().label());
+                }
             }
         }
     }

@@ -4,7 +4,6 @@ import io.faultline.course.classes.Member;
 import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeMatrix;
-import io.faultline.course.grades.LearnerOrder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,9 +11,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -52,7 +53,8 @@ final class GradeWorkbook {
     private GradeWorkbook(Worksheet sheet, GradeMatrix matrix) {
         this.sheet = sheet;
         this.matrix = matrix;
-        totalColumn = FIRST_GRADE + matrix.columns().size();
+        totalColumn =
+                FIRST_GRADE + matrix.columns().size() + matrix.finalExams().size();
     }
 
     static byte[] write(String className, GradeMatrix matrix, List<FinalExamResult> finalExam, Instant now) {
@@ -61,11 +63,14 @@ final class GradeWorkbook {
             var grades = new GradeWorkbook(workbook.newWorksheet("Grades"), matrix);
             grades.writeHeader();
             int row = HEADING_ROW;
-            for (var learner : LearnerOrder.SURNAME.sort(matrix.rows(), GradeMatrix.Row::sortName)) {
+            for (var learner : matrix.rows()) {
                 grades.writeLearner(++row, learner);
             }
-            if (!finalExam.isEmpty()) {
-                FinalExamSheet.write(workbook.newWorksheet("Final exam"), finalExam);
+            int exams = 0;
+            for (var results : finalExam.stream()
+                    .collect(Collectors.groupingBy(FinalExamResult::exam, LinkedHashMap::new, Collectors.toList()))
+                    .values()) {
+                FinalExamSheet.write(workbook.newWorksheet("Final exam" + (++exams == 1 ? "" : " " + exams)), results);
             }
             writeAbout(workbook.newWorksheet("About"), className, matrix, now);
         } catch (IOException failure) {
@@ -91,6 +96,8 @@ final class GradeWorkbook {
             text(sheet, RELEASED_ROW, index, column.assignment().isReleased() ? "Yes" : "No");
             sheet.style(RELEASED_ROW, index).horizontalAlignment("right").set();
         }
+        matrix.finalExams()
+                .forEach(index -> headings.add(matrix.columns().get(index).heading() + " result"));
         headings.addAll(TOTAL_HEADINGS);
         for (int column = 0; column < headings.size(); column++) {
             text(sheet, HEADING_ROW, column, headings.get(column));
@@ -126,6 +133,10 @@ final class GradeWorkbook {
                 sheet.style(row, column).italic().fillColor(HIGHLIGHT).set();
                 waiting.add(matrix.columns().get(i).heading());
             }
+        }
+        int outcomeColumn = FIRST_GRADE + learner.cells().size();
+        for (String outcome : Sheet.outcomes(matrix, learner)) {
+            text(sheet, row, outcomeColumn++, outcome);
         }
         var total = learner.total();
         total.percent().ifPresent(percent -> sheet.value(row, totalColumn, percent));

@@ -1,6 +1,7 @@
 package io.faultline.course.export;
 
 import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.GradeMatrix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.RoundingMode;
@@ -71,6 +72,19 @@ final class Sheet {
         return cell.points()
                 .map(points -> points.setScale(2, RoundingMode.HALF_UP).toPlainString())
                 .orElse("");
+    }
+
+    /// Returns the headings of the columns that say whether each final exam is passed.
+    static List<String> outcomeHeadings(GradeMatrix matrix, String suffix) {
+        return matrix.finalExams().stream()
+                .map(index -> text(matrix.columns().get(index).heading() + suffix))
+                .toList();
+    }
+
+    static List<String> outcomes(GradeMatrix matrix, GradeMatrix.Row row) {
+        return matrix.finalExams().stream()
+                .map(index -> row.cells().get(index).outcome().orElseThrow().shortLabel())
+                .toList();
     }
 
     @Override

@@ -38,6 +38,7 @@ public final class SpreadsheetCsv {
         var sheet = sheet(country);
         var heading = new ArrayList<>(List.of("Name", "ID number", "Username", "Email address", "Section"));
         table.columns().forEach(column -> heading.add(Sheet.exact(column.heading())));
+        heading.addAll(Sheet.outcomeHeadings(table, " result"));
         sheet.row(heading);
         for (var row : table.rows()) {
             var identity = row.learner().identity();
@@ -48,6 +49,7 @@ public final class SpreadsheetCsv {
                     Sheet.exact(identity.email()),
                     Sheet.exact(identity.section())));
             row.cells().forEach(cell -> cells.add(Sheet.points(cell).replace('.', point)));
+            cells.addAll(Sheet.outcomes(table, row));
             sheet.row(cells);
         }
         return sheet.toString();

@@ -3,30 +3,38 @@ package io.faultline.course.grades;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.Member;
 import io.faultline.workbench.model.AttemptId;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// A learner's result in the final exam of a class.
 ///
-/// @param percent the weighted total; empty until every part counts
+/// @param cell as in the gradebook
+/// @param scaled whether the points are lower than those of the parts, because the build has not passed
+/// @param parts those of the sitting that counts
 /// @param harm the outages and the damage that the learner caused, which belong to no subject
 @NullMarked
 public record FinalExamResult(
+        Assignment exam,
         Member learner,
         List<Part> parts,
-        Optional<BigDecimal> percent,
-        Outcome outcome,
+        GradeCell cell,
+        boolean scaled,
         List<Subject> subjects,
         List<String> harm) {
 
-    /// Passing needs a passed build, and a total that reaches the build's pass mark.
+    public Outcome outcome() {
+        return cell.outcome().orElseThrow();
+    }
+
+    /// Passing needs a passed build, and a total that reaches the build's pass mark. The names are stored.
     public enum Outcome {
         PASSED("Passed"),
         BUILD_NOT_PASSED("Not passed: the build did not pass"),
         BUILD_MISSING("Not passed: no build was submitted"),
         BELOW_PASS_MARK("Not passed: the total is below the pass mark"),
+        /// A stored result of an exam whose build was removed.
+        NOT_PASSED("Not passed"),
         PENDING("Not finished");
 
         private final String label;
@@ -37,6 +45,15 @@ public record FinalExamResult(
 
         public String label() {
             return label;
+        }
+
+        /// Returns the label without the reason.
+        public String shortLabel() {
+            return isFailure() ? NOT_PASSED.label : label;
+        }
+
+        public boolean isFailure() {
+            return this != PASSED && this != PENDING;
         }
     }
 

@@ -13,6 +13,7 @@ public record GradeLine(Kind kind, String words, BigDecimal amount, Optional<Gra
     public enum Kind {
         CHECKS,
         DEDUCTION,
+        ESSENTIAL_OUTCOME,
         VOID,
         ATTEMPT,
         LATE,

@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// The grades of a class, with a column for each assignment and a row for each learner.
 public record GradeMatrix(List<Column> columns, List<Row> rows) {
@@ -56,7 +58,9 @@ public record GradeMatrix(List<Column> columns, List<Row> rows) {
         /// Returns a copy in which missing and overdue work is graded with 0 points.
         public Row withMissingAsZero() {
             var filled = cells.stream()
-                    .map(cell -> cell.status().countsAsZero() ? GradeCell.graded(BigDecimal.ZERO) : cell)
+                    .map(cell -> cell.isMissing()
+                            ? new GradeCell(GradeCell.Status.GRADED, Optional.of(BigDecimal.ZERO), cell.outcome())
+                            : cell)
                     .toList();
             return new Row(learner, filled, total);
         }
@@ -75,6 +79,14 @@ public record GradeMatrix(List<Column> columns, List<Row> rows) {
         return columns.stream()
                 .filter(column -> !column.assignment().isReleased())
                 .map(Column::heading)
+                .toList();
+    }
+
+    /// Returns the indexes of the columns that are final exams.
+    public List<Integer> finalExams() {
+        return IntStream.range(0, columns.size())
+                .filter(index -> columns.get(index).assignment().isFinalExam())
+                .boxed()
                 .toList();
     }
 

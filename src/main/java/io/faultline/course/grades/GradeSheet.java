@@ -88,7 +88,7 @@ public record GradeSheet(
                         lost.waiver().isPresent() ? lines.at : remaining));
         if (scaled.compareTo(lines.at) < 0) {
             lines.to(
-                    GradeLine.Kind.DEDUCTION,
+                    GradeLine.Kind.ESSENTIAL_OUTCOME,
                     "An essential outcome is missing, so the points are multiplied by "
                             + essentials.highest(possible.intValue()) + "/" + possible + " and rounded down",
                     scaled);
@@ -167,6 +167,12 @@ public record GradeSheet(
         return possible.signum() == 0
                 ? BigDecimal.ZERO.setScale(2)
                 : round(points.multiply(BigDecimal.valueOf(100)).divide(possible, MathContext.DECIMAL64));
+    }
+
+    /// Returns whether an essential check still lacks points after any override.
+    public boolean missesEssential(String check) {
+        return inputs.health().result().missed().checks().contains(check)
+                && isMissed(checks, CheckLine::counts).test(check);
     }
 
     public Optional<CheckLine> check(String id) {

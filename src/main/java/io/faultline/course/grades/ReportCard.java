@@ -49,6 +49,7 @@ public record ReportCard(String className, List<Entry> entries, Optional<Weighte
 
     /// A submitted attempt with its receipt.
     ///
+    /// @param part the name of its part of a final exam, and otherwise empty
     /// @param counts whether the shown grade comes from it
-    public record SubmittedAttempt(AttemptId id, int number, Receipt receipt, boolean counts) {}
+    public record SubmittedAttempt(AttemptId id, String part, int number, Receipt receipt, boolean counts) {}
 }

@@ -22,6 +22,10 @@ public record WeightedTotal(Optional<BigDecimal> percent, int counted, int weigh
 
     /// Calculates the total of one cell for each column.
     public static WeightedTotal of(List<GradeMatrix.Column> columns, List<GradeCell> cells) {
+        return of(columns, cells, 2);
+    }
+
+    static WeightedTotal of(List<GradeMatrix.Column> columns, List<GradeCell> cells, int decimals) {
         // The sum is kept as a fraction, because a quotient such as 1/3 has no exact decimal form.
         var numerator = BigDecimal.ZERO;
         var denominator = BigDecimal.ONE;
@@ -48,8 +52,9 @@ public record WeightedTotal(Optional<BigDecimal> percent, int counted, int weigh
         }
         Optional<BigDecimal> percent = counted == 0
                 ? Optional.empty()
-                : Optional.of(
-                        numerator.movePointRight(2).divide(denominator.multiply(weights), 2, RoundingMode.HALF_UP));
+                : Optional.of(numerator
+                        .movePointRight(2)
+                        .divide(denominator.multiply(weights), decimals, RoundingMode.HALF_UP));
         return new WeightedTotal(percent, counted, weighted, provisional);
     }
 }

@@ -81,7 +81,7 @@ public class AnswerCharts {
     public List<AnswerSource> findSources(ClassId id) {
         teaching.own(id, ClassPermission.VIEW);
         List<AnswerSource> sources = new ArrayList<>();
-        for (Assignment one : assignments.of(id)) {
+        for (Assignment one : assignments.withLabs(id)) {
             sources.add(new AnswerSource(one.title(), one.lab().id(), one.lab().hash(), Optional.of(one.id())));
         }
         Map<String, AnswerSource> practice = new TreeMap<>();

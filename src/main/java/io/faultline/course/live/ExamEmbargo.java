@@ -87,7 +87,7 @@ final class ExamEmbargo {
                         select a.id from assignment a join course_class c on c.id = a.class_id
                         where a.mode = 'EXAM' and a.lab_id = ? and a.removed_at is null and a.taken_back_at is null
                             and c.archived_at is null and c.deleted_at is null and (a.released_at is null
-                                or exists (select 1 from exam_make_up m where m.assignment_id = a.id))
+                                or exists (select 1 from exam_make_up m where m.assignment_id = coalesce(a.exam_id, a.id)))
                         order by a.id""")
                 .param(lab)
                 .query((row, _) -> new AssignmentId(row.getLong(1)))

@@ -27,6 +27,7 @@ record PersonReference(String table, String column, List<String> key, String lab
             of("lti_score", "learner_id", "", "id"),
             of("assignment_allowance", "learner_id", "Exceptions", "assignment_id"),
             of("grade_award", "learner_id", "Final grade overrides", "assignment_id"),
+            of("released_exam_result", "learner_id", "", "assignment_id"),
             of("external_identity", "person_id", "Single sign-on accounts", "issuer", "subject"),
             of("enrolment", "merged_into", "", "person_id"));
 

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class AssignedAttempts {
 
     private static final String COLUMNS =
-            "select attempt_id, assignment_id, learner_id, attempt_no, opened_at from assigned_attempt ";
+            "select attempt_id, assignment_id, learner_id, attempt_no, opened_at, sitting from assigned_attempt ";
 
     private static final String UNSUBMITTED = COLUMNS + """
             t where assignment_id = :assignment
@@ -34,8 +34,9 @@ public final class AssignedAttempts {
 
     public void add(AssignedAttempt attempt) {
         sql.sql("""
-                        insert into assigned_attempt (attempt_id, assignment_id, learner_id, attempt_no, opened_at)
-                        values (:attempt, :assignment, :learner, :number, :opened)""")
+                        insert into assigned_attempt (attempt_id, assignment_id, learner_id, attempt_no, opened_at, sitting)
+                        values (:attempt, :assignment, :learner, :number, :opened, :sitting)""")
+                .param("sitting", attempt.sitting())
                 .param("attempt", attempt.id().value())
                 .param("assignment", attempt.assignment().value())
                 .param("learner", attempt.learner().value())
@@ -117,6 +118,18 @@ public final class AssignedAttempts {
                 .list();
     }
 
+    /// The lab revision and the seed of an attempt.
+    public record Draw(String contentHash, long seed) {}
+
+    public List<Draw> findDraws(AssignmentId assignment, PersonId learner) {
+        return sql.sql("""
+                        select p.content_hash, p.seed from assigned_attempt t join attempt p on p.id = t.attempt_id
+                        where t.assignment_id = ? and t.learner_id = ?""")
+                .params(assignment.value(), learner.value())
+                .query((row, _) -> new Draw(row.getString(1), row.getLong(2)))
+                .list();
+    }
+
     /// Returns the attempts at an assignment that are not submitted.
     public List<AssignedAttempt> unsubmitted(AssignmentId assignment) {
         return sql.sql(UNSUBMITTED)
@@ -138,7 +151,7 @@ public final class AssignedAttempts {
     /// Whether it is depends on exceptions and pauses, so a limit on the rows could hide the ones that are due.
     public List<AssignedAttempt> closing(Instant now) {
         return sql.sql("""
-                        select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at
+                        select t.attempt_id, t.assignment_id, t.learner_id, t.attempt_no, t.opened_at, t.sitting
                         from assigned_attempt t join assignment a on a.id = t.assignment_id
                         join attempt p on p.id = t.attempt_id
                         where t.collected_at is null and p.handed_in_at is null and a.taken_back_at is null
@@ -162,6 +175,7 @@ public final class AssignedAttempts {
                 new AssignmentId(row.getLong("assignment_id")),
                 new PersonId(row.getLong("learner_id")),
                 row.getInt("attempt_no"),
-                row.getObject("opened_at", OffsetDateTime.class).toInstant());
+                row.getObject("opened_at", OffsetDateTime.class).toInstant(),
+                row.getInt("sitting"));
     }
 }

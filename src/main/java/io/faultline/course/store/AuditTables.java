@@ -1,6 +1,7 @@
 package io.faultline.course.store;
 
 import io.faultline.account.person.PersonId;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.audit.AuditEntry;
 import io.faultline.course.audit.AuditKind;
@@ -119,13 +120,14 @@ public final class AuditTables {
     }
 
     /// What was done to one attempt, to the whole assignment, or to this learner in it; the first comes first.
-    public List<AuditEntry> about(CourseId course, AssignmentId assignment, PersonId learner, AttemptId attempt) {
+    public List<AuditEntry> about(CourseId course, Assignment assignment, PersonId learner, AttemptId attempt) {
         return sql.sql(COLUMNS + """
-                        where course_id = :course and assignment_id = :assignment
+                        where course_id = :course and assignment_id in (:assignment, :whole)
                         and (learner_id is null or learner_id = :learner)
                         and (attempt_id is null or attempt_id = :attempt) order by seq""")
                 .param("course", course.value())
-                .param("assignment", assignment.value())
+                .param("assignment", assignment.id().value())
+                .param("whole", assignment.wholeId().value())
                 .param("learner", learner.value())
                 .param("attempt", attempt.value())
                 .query(AuditTables::entry)

@@ -221,7 +221,8 @@ final class DesignBuilder {
                         .filter(_ -> campus)
                         .orElse(enoughHosts(stated.get(HOST_MEMORY), usualHosts, 1)));
         Told oneCluster = stated.told(ONE_CLUSTER);
-        // Replication between the hosts replaces a cluster that is only assumed, or if the user asks for a replica pair.
+        // Replication between the hosts replaces a cluster that is only assumed, or if the user asks for a replica
+        // pair.
         boolean replaced = covers(Need.UNPLANNED_HOST_FAILURE, Technology.HYPER_V_REPLICA)
                 && (oneCluster != Told.YES || namesReplicaPair());
         boolean likelyCluster = primary > 1

@@ -30,6 +30,22 @@ public final class AssignmentHeader extends Div {
         tabs.setAriaLabel("Assignment");
         String path = Desk.path(courseClass, "assignments", assignment.id());
         addTab("Learners", path, current == Tab.LEARNERS);
+        if (!assignment.isFinalExam()) {
+            addLabTabs(desk, courseClass, assignment, current);
+        }
+        addTab(
+                assignment.isPartOfFinalExam() ? "Whole exam" : "Assignment settings",
+                assignment.isPartOfFinalExam()
+                        ? Desk.path(courseClass, "assignments", assignment.wholeId())
+                        : path + "/settings",
+                current == Tab.SETTINGS);
+        var space = new Span();
+        space.addClassName("grow");
+        add(new H3(assignment.title()), tabs, space);
+    }
+
+    private void addLabTabs(Desk desk, CourseClass courseClass, Assignment assignment, Tab current) {
+        String path = Desk.path(courseClass, "assignments", assignment.id());
         addTab("Results", path + "/results", current == Tab.RESULTS);
         if (current == Tab.GRADING || desk.allows(courseClass, ClassPermission.GRADE)) {
             addTab("Grading", Desk.path(courseClass, "marking", assignment.id()), current == Tab.GRADING);
@@ -37,13 +53,6 @@ public final class AssignmentHeader extends Div {
         if (desk.allows(courseClass, ClassPermission.MANAGE)) {
             addTab("Regrade", Desk.path(courseClass, "regrade", assignment.id()), current == Tab.REGRADE);
         }
-        addTab("Assignment settings", path + "/settings", current == Tab.SETTINGS);
-        if (assignment.isPartOfFinalExam()) {
-            addTab("All parts", Desk.path(courseClass, "assignments", "final-exam"), false);
-        }
-        var space = new Span();
-        space.addClassName("grow");
-        add(new H3(assignment.title()), tabs, space);
     }
 
     private void addTab(String name, String path, boolean current) {

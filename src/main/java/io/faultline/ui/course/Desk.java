@@ -64,10 +64,15 @@ public final class Desk {
         }
     }
 
-    /// The assignment that is named; empty when none is.
+    /// The assignment with a lab that is named; empty when none is.
     public Optional<Assignment> assignmentAt(BeforeEnterEvent event, CourseClass one) {
+        return partOrWholeAt(event, one).filter(given -> !given.isFinalExam());
+    }
+
+    /// Returns the assignment that is named, which may be a final exam or one of its parts.
+    public Optional<Assignment> partOrWholeAt(BeforeEnterEvent event, CourseClass one) {
         return number(event, ASSIGNMENT)
-                .map(wanted -> assignments.of(one.id()).stream()
+                .map(wanted -> assignments.withParts(one.id()).stream()
                         .filter(given -> given.id().value() == wanted)
                         .findFirst()
                         .orElseThrow(NotFoundException::new));

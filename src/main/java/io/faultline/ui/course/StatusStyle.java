@@ -1,7 +1,9 @@
 package io.faultline.ui.course;
 
+import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.ui.fabric.view.Mark;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The icon and color of a learner's status in an assignment.
@@ -17,5 +19,12 @@ public record StatusStyle(Mark mark, String tone) {
             case IN_PROGRESS -> new StatusStyle(Mark.BOOTING, "");
             case NOT_DUE, WITHDRAWN -> new StatusStyle(Mark.OPEN, "faint");
         };
+    }
+
+    /// Returns the style of a status, or of the outcome of a final exam that is not passed.
+    public static StatusStyle of(GradeCell.Status status, Optional<FinalExamResult.Outcome> outcome) {
+        return outcome.filter(FinalExamResult.Outcome::isFailure).isPresent()
+                ? new StatusStyle(Mark.DOWN, "down")
+                : of(status);
     }
 }

@@ -20,6 +20,7 @@ import io.faultline.workbench.view.LearnerView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     private int preparedCommands;
     private @Nullable Typing typing;
     private Optional<RetryStepButton> retryStep = Optional.empty();
+    private Set<String> excludedChecks = Set.of();
     private Optional<UndoButton> undo = Optional.empty();
     private Optional<Supplier<List<TaughtCommand>>> taughtCommands = Optional.empty();
 
@@ -93,6 +95,16 @@ abstract sealed class BenchFace extends Div implements Bench permits BenchPage, 
     @Override
     public Optional<Supplier<List<TaughtCommand>>> taughtCommands() {
         return taughtCommands;
+    }
+
+    /// Marks checks as excluded from the grade. Call this before it is shown for the first time.
+    void exclude(Set<String> checks) {
+        excludedChecks = checks;
+    }
+
+    @Override
+    public boolean isExcluded(String check) {
+        return excludedChecks.contains(check);
     }
 
     /// Puts Undo before the other buttons of the top bar. Call this before it is shown for the first time.

@@ -12,6 +12,7 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.signals.Signal;
 import io.faultline.authoring.SolutionRecordings;
+import io.faultline.grading.task.TaskList;
 import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.planning.runbook.Runbook;
@@ -191,6 +192,9 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         Attempt attempt = bench.attempt();
         Optional<RetryDialogs> retries = RetryDialogs.of(workbench, attempt);
         retries.ifPresent(bench::offerRetries);
+        if (attempt.purpose() != Purpose.PRACTICE) {
+            bench.exclude(workbench.excludedChecks(attempt.id()));
+        }
         new CommandsSoFarOffer(workbench, labs).addTo(bench);
         if (bench.hasClock() && workbench.hasUndo(attempt.id())) {
             undo = new UndoButton(
@@ -217,8 +221,14 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     /// Shows the try that Undo has started, in the same entry of the browser's history, and returns its button.
     private Optional<UndoButton> replaceWith(UI ui, AttemptId next) {
         if (open != null && isAttached()) {
+            TaskList.Count before = open.attempt().view().progress();
             leave();
-            enter(ui, workbench.enter(next), Optional.empty());
+            Attempt attempt = workbench.enter(next);
+            enter(ui, attempt, Optional.empty());
+            Later.show(
+                    ui,
+                    attempt.look(),
+                    _ -> UndoButton.report(before, attempt.view().progress()));
             ui.getPage().getHistory().replaceState(null, "bench/" + next);
         }
         return Optional.ofNullable(undo);

@@ -90,7 +90,7 @@ class ClassPlatformView extends Div implements BeforeEnterObserver {
         add(
                 link,
                 roster(courseClass, status, manages),
-                new MissingWorkSection(courses, courseClass.id(), status.sendsZeros(), manages),
+                new CourseTotalSection(courses, courseClass.id(), status, manages),
                 new ScoreList(courses, courseClass.id(), status, manages, clock));
     }
 

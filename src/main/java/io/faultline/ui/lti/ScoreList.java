@@ -24,7 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The grades of a class that are pending, sent or failed.
+/// The grades of a class that are pending, sent, kept or failed.
 final class ScoreList extends Section {
 
     private static final int MAX_ROWS = 200;
@@ -44,6 +44,7 @@ final class ScoreList extends Section {
         this.clock = clock;
         counts.with(ScoreState.PENDING, "pending", false)
                 .with(ScoreState.SENT, "sent", false)
+                .with(ScoreState.KEPT, "kept", false)
                 .with(ScoreState.FAILED, "failed", true);
         var actions = new Div(new Deed("Refresh", this::reload));
         actions.addClassName("act");
@@ -129,7 +130,7 @@ final class ScoreList extends Section {
             row.addDataCell()
                     .setText(score.points()
                             .map(points -> Count.points(points) + " of " + score.possible())
-                            .orElse("Cleared"));
+                            .orElse(score.waitsForGrading() ? "To grade" : "Cleared"));
             NativeTableCell state = row.addDataCell();
             state.setText(label(score.state()));
             state.setClassName("bad", score.state() == ScoreState.FAILED);
@@ -148,6 +149,7 @@ final class ScoreList extends Section {
         return switch (state) {
             case PENDING -> "Pending";
             case SENT -> "Sent";
+            case KEPT -> "Kept";
             case FAILED -> "Failed";
             case WITHHELD -> "Withheld";
         };
@@ -159,6 +161,7 @@ final class ScoreList extends Section {
             case PENDING ->
                 score.reason().isEmpty() ? "Waiting to be sent." : score.reason() + " Next attempt: " + time + ".";
             case SENT -> time;
+            case KEPT -> "Not sent, because somebody entered another grade in the platform.";
             case FAILED, WITHHELD -> score.reason();
         };
     }

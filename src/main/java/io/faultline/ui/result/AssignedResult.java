@@ -49,12 +49,12 @@ record AssignedResult(AttemptReport report, Optional<Lab> pinned, LocalTimes tim
     }
 
     /// Returns the steps from the checks to the grade.
-    Optional<Section> calculation() {
+    Optional<Section> calculation(Lab played) {
         return report.sheet().map(sheet -> {
             var table = new NativeTable();
             table.addClassName("sheet");
             table.getElement().setAttribute("aria-label", "Score sheet");
-            SheetTable.addSteps(table, sheet);
+            SheetTable.addSteps(table, sheet, Optional.of(played));
             return new Section(new H2("Grade calculation"), table);
         });
     }

@@ -88,7 +88,14 @@ final class DebriefPage extends Div {
                     new H1("Your incident is submitted."),
                     new Paragraph("The result and the debrief appear when your instructor releases the grades."));
             receipt().ifPresent(header::add);
-            header.add(button("/", "Back to start page"));
+            Anchor next = button(
+                    "/",
+                    reader.next()
+                            .filter(NextStep.NEXT_PART::equals)
+                            .map(NextStep::label)
+                            .orElse("Back to start page"));
+            next.addClassName("primary");
+            header.add(next);
             return;
         }
         var work = new Div();
@@ -99,7 +106,7 @@ final class DebriefPage extends Div {
             reader.grade().ifPresent(grade -> {
                 GradeFigure.sentence(grade.report()).ifPresent(header::add);
                 GradeFigure.assignmentGrade(grade.report()).ifPresent(header::add);
-                grade.calculation().ifPresent(work::add);
+                grade.calculation(result.lab()).ifPresent(work::add);
             });
         } else {
             header.add(

@@ -59,7 +59,7 @@ final class ResultPage extends Div {
         }
         result.assigned().flatMap(one -> one.history(Optional.of(result.lab()))).ifPresent(rows::add);
         Aside side = new Aside();
-        result.assigned().flatMap(AssignedResult::calculation).ifPresent(side::add);
+        result.assigned().flatMap(grade -> grade.calculation(result.lab())).ifPresent(side::add);
         if (!result.hasRegradedDeductions()) {
             side.add(new Costs(result));
         }

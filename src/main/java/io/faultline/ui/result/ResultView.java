@@ -124,7 +124,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
             show(event.getUI(), attempt);
         } else {
             long visit = visits;
-            var next = attempt.lab().flatMap(lab -> NextStep.inCourse(labs, lab.id()));
+            var next = nextPartOfFinalExam().or(() -> attempt.lab().flatMap(lab -> NextStep.inCourse(labs, lab.id())));
             Optional<AssignedResult> grade =
                     attempt.showsResultWhenSubmitted() ? assignedResult(attempt) : Optional.empty();
             var reader = DebriefPage.ReaderContext.of(RelatedLabs.of(labs), incidents, attempt.id(), next, grade);
@@ -182,7 +182,7 @@ class ResultView extends Div implements BeforeEnterObserver, HasDynamicTitle {
         return workbench.restrictions().openExams().stream()
                 .filter(OpenExam::betweenParts)
                 .findFirst()
-                .map(_ -> new NextStep("Continue the final exam", "/"));
+                .map(_ -> NextStep.NEXT_PART);
     }
 
     private Optional<AssignedResult> assignedResult(Attempt attempt) {

@@ -11,10 +11,12 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import io.faultline.ui.shell.progress.NextStep;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.OpenExam;
 import io.faultline.workbench.model.RestrictedException;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
 
 /// Shown in place of a lab, the sandbox or the advisor while an exam withholds it.
 @ParentLayout(MainLayout.class)
@@ -31,14 +33,16 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
     @Override
     public int setErrorParameter(BeforeEnterEvent event, ErrorParameter<RestrictedException> error) {
         removeAll();
-        var back = new Anchor("/", "Go to labs and assignments");
+        List<OpenExam> exams = workbench.restrictions().openExams();
+        boolean betweenParts = !exams.isEmpty() && exams.stream().allMatch(OpenExam::betweenParts);
+        var back = new Anchor("/", betweenParts ? NextStep.NEXT_PART.label() : "Go to labs and assignments");
         back.addClassNames("btn", "primary", "big");
         var reload =
                 new NativeButton("Check again", _ -> event.getUI().getPage().reload());
         reload.addClassNames("btn", "big");
         var actions = new Div(back, reload);
         actions.addClassName("act");
-        for (OpenExam exam : workbench.restrictions().openExams()) {
+        for (OpenExam exam : exams) {
             if (!exam.betweenParts()) {
                 var resume = new Anchor("/bench/" + exam.attempt(), "Continue “" + exam.title() + "”");
                 resume.addClassNames("btn", "big");

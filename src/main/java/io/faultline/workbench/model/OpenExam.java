@@ -8,7 +8,14 @@ import java.util.Optional;
 /// @param title of the assignment
 /// @param closesOtherLabs whether it closes the attempts at all labs, and not only those at its own
 /// @param betweenParts whether it is a submitted part of a final exam, of which another part can still be started
-public record OpenExam(AttemptId attempt, String lab, String title, boolean closesOtherLabs, boolean betweenParts) {
+/// @param closesOwnResult whether it is such a part of a make-up, whose result would show the answers at once
+public record OpenExam(
+        AttemptId attempt,
+        String lab,
+        String title,
+        boolean closesOtherLabs,
+        boolean betweenParts,
+        boolean closesOwnResult) {
 
     /// Returns the end of a sentence that says for how long something is closed.
     public String until() {

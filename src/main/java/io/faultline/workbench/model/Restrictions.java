@@ -70,7 +70,7 @@ public record Restrictions(
 
     /// Returns why the person cannot see one of their attempts, if so. Open exams never close each other.
     public Optional<String> ofAttempt(Opening attempt, boolean assigned) {
-        if (openExams.stream().anyMatch(exam -> exam.attempt().equals(attempt.id()))) {
+        if (openExams.stream().anyMatch(exam -> exam.attempt().equals(attempt.id()) && !exam.closesOwnResult())) {
             return Optional.empty();
         }
         if (attempt.task() instanceof Task.OfLab(var lab)) {

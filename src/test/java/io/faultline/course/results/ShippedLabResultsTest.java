@@ -15,9 +15,11 @@ import io.faultline.course.grades.GradeSheet;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
+import io.faultline.lab.Step;
 import io.faultline.lab.Variant;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.testing.Screens;
+import io.faultline.ui.course.grades.CheckNames;
 import io.faultline.ui.course.grades.ReadLab;
 import io.faultline.ui.course.grades.SheetTable;
 import io.faultline.workbench.Standings;
@@ -136,7 +138,20 @@ class ShippedLabResultsTest {
                 .containsSubsequence("of 55", "What is the root cause?")
                 .doesNotContain("first try");
         assertThat(scoreSheet(PROCESSORS, Verdict.State.PARTLY))
-                .containsSubsequence("According to event 21502", "not at the first try");
+                .containsSubsequence("Which remedy does event 21502", "not at the first try");
+    }
+
+    @Test
+    void noTwoRowsOfAScoreSheetHaveTheSameName() {
+        for (Lab lab : labs.offered()) {
+            Lab drawn = lab.filled(lab.variant(1));
+            for (Step step : drawn.steps()) {
+                assertThat(drawn.checksOf(step))
+                        .map(check -> CheckNames.of(drawn, check.id()))
+                        .as(lab.id())
+                        .doesNotHaveDuplicates();
+            }
+        }
     }
 
     private String scoreSheet(String id, Verdict.State state) {

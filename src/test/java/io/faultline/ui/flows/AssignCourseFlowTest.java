@@ -40,10 +40,7 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
         course = beans.getBean(Labs.class).course().units().stream()
                 .flatMap(unit -> Stream.concat(unit.lab().stream(), unit.incidentId().stream()))
                 .toList();
-        withExam = Stream.concat(
-                        course.stream(),
-                        beans.getBean(Labs.class).course().finalExam().orElseThrow().partIds().stream())
-                .toList();
+        withExam = Stream.concat(course.stream(), Stream.of("")).toList(); // The final exam has no lab of its own.
     }
 
     @Test
@@ -105,8 +102,8 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
     @Test
     void movingTheFinalExamBeforeTheDueDateOfPracticeIncidentsGivesAWarning() {
         SimulatedBrowser instructor = assignCourse();
-        Assignment part = stored().getLast();
-        instructor.open(teach("assignments/" + part.id().value()));
+        Assignment exam = stored().getLast();
+        instructor.open(teach("assignments/" + exam.id().value()));
         followLink(instructor, "Assignment settings");
         assertThat(instructor.text()).doesNotContain("before the due date of", "can still work on it there");
 
@@ -138,7 +135,7 @@ class AssignCourseFlowTest extends AbstractBrowserlessFlow {
                 .containsSubsequence("Unit 2 lab", "Unit 2 incident")
                 .doesNotContain("Unit 3");
         assertThat(learner.texts(".your-assignments summary").getFirst())
-                .contains(course.size() - 2 + " to do", "4 upcoming");
+                .contains(course.size() - 2 + " to do", "1 upcoming");
         assertThat(learner.attributes(".tour-link a", "href")).containsExactly("/?intro");
 
         learner.press(

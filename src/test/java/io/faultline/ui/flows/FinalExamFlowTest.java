@@ -33,25 +33,22 @@ class FinalExamFlowTest extends InstructorFlow {
         List<String> help =
                 instructor.onView(Component.class, view -> helperTexts(view).toList());
         assertThat(help).anyMatch(text -> text.startsWith("Each assignment has 2% of all weights"));
-        instructor.press("Create 19 assignments");
+        instructor.press("Create 16 assignments");
         Assignments assignments = beans.getBean(Assignments.class);
         List<Assignment> all = asInstructor(beans, () -> assignments.of(classId()));
-        List<Assignment> parts =
-                all.stream().filter(Assignment::isPartOfFinalExam).toList();
+        Assignment exam = all.getLast();
         assertThat(all)
                 .filteredOn(Assignment::isPractice)
                 .hasSize(15)
                 .allMatch(one -> !one.dates()
                         .deadline()
                         .orElseThrow()
-                        .isAfter(parts.getFirst().dates().opensAt()));
-        assertThat(parts).extracting(one -> one.weight().doubleValue()).containsExactly(19.25, 5.25, 5.25, 5.25);
+                        .isAfter(exam.dates().opensAt()));
+        assertThat(exam.weight()).isEqualByComparingTo("35");
 
         Instant now = beans.getBean(InstantSource.class).instant();
         Instant closes = now.plus(Duration.ofDays(1));
-        asInstructor(
-                beans,
-                () -> assignments.changeDates(parts.getFirst().id(), Dates.of(now.minusSeconds(60), closes, closes)));
+        asInstructor(beans, () -> assignments.changeDates(exam.id(), Dates.of(now.minusSeconds(60), closes, closes)));
         SimulatedBrowser learner = newLearner("Fina Lexam");
         assertThat(learner.text()).doesNotContain("self-test");
         learner.press("Start: Final exam: build").press("Start exam");
@@ -63,15 +60,22 @@ class FinalExamFlowTest extends InstructorFlow {
                 .doesNotContain("Done", "steps complete", "Next lab"));
         assertThat(learner.open("/advisor").text()).contains("last part").doesNotContain("Continue “");
         learner.await(() -> assertThat(learner.open("/grades").text())
-                .contains("Submitted, not released")
+                .contains("In progress, not released", "Build, submitted")
                 .doesNotContain("Not tested"));
 
-        instructor.open(classPath() + "/assignments/final-exam");
-        assertThat(instructor.text()).contains("0 passed, 0 not passed, 1 not finished");
-        instructor.press("Release grades…").press("Release grades for 4 assignments");
-
-        assertThat(instructor.text())
-                .contains("0 passed, 1 not passed", "learning platforms get only points", "The grades are released.");
+        String page = classPath() + "/assignments/" + exam.id().value();
+        Assignment build =
+                asInstructor(beans, () -> assignments.partsOf(exam.id()).getFirst());
+        assertThat(learner.open("/assignment/" + build.id().value()).text())
+                .contains("Final exam: incident 3", "receipt");
+        String part = classPath() + "/assignments/" + build.id().value();
+        assertThat(instructor.open(part).text())
+                .contains("Whole exam")
+                .doesNotContain("Release grades", "Add exception");
+        assertThat(instructor.open(part + "/settings").path()).isEqualTo(page + "/settings");
+        assertThat(instructor.open(page).text()).contains("build (55%)", "incident 3 (15%)", "0 below passing");
+        instructor.press("Release grades…").press("Release grades for 1 assignment");
+        assertThat(instructor.text()).contains("1 below passing", "grades released");
         assertThat(learner.open("/grades").text())
                 .contains("Not passed: the build did not pass", "did not run on a node of a running cluster.");
         learner.open("/result/" + attempt)

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -105,12 +106,17 @@ class PlatformViewsTest extends SpringBrowserlessTest {
                     .extracting(NativeTableCell::getText)
                     .contains("Homework", "Sent");
 
-            click("Send zeros…");
-            click("Send zeros");
-            assertThat(paragraphs()).anyMatch(text -> text.startsWith("Missing work is sent as 0 points"));
-            click("Stop sending zeros…");
-            click("Clear zeros");
-            assertThat(paragraphs()).anyMatch(text -> text.contains("in Faultline but is not sent"));
+            assertThat(paragraphs()).anyMatch(text -> text.startsWith("Each grade column has a maximum"));
+            JdbcClient sql = beans.getBean(JdbcClient.class);
+            sql.sql("update lti_course set weighted = false").update();
+            Desk.again();
+            click("Switch to the class’s total…");
+            assertThat(sql.sql("select weighted from lti_course")
+                            .query(Boolean.class)
+                            .single())
+                    .isFalse();
+            click("Switch");
+            assertThat(paragraphs()).anyMatch(text -> text.startsWith("Each grade column has a maximum"));
 
             click("Unlink…");
             click("Unlink");

@@ -18,6 +18,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -58,24 +59,19 @@ final class AssignmentForm extends Div {
                         Optional.empty(),
                         values -> AttemptRule.usual(choice.lab(values), choice.mode(values)),
                         () -> true),
-                new RestrictionFields(values -> choice.lab(values).id(), choice::mode, Optional.empty(), false),
+                new RestrictionFields(values -> choice.lab(values).id(), choice::mode, Optional.empty(), Map.of()),
                 Optional.empty());
     }
 
     /// Creates the form of an existing assignment, whose lab and mode are fixed.
-    AssignmentForm(ClassContext context, Assignment stored, ExamSettings exam) {
+    ///
+    /// @param parts those of a final exam, in their order
+    AssignmentForm(ClassContext context, Assignment stored, ExamSettings exam, Map<Assignment, ExamSettings> parts) {
         this(
                 context,
-                List.of(
-                        TITLE.withDefault(stored.title()),
-                        FormFields.note(
-                                "parts",
-                                _ -> stored.isPartOfFinalExam()
-                                        ? "The dates apply to all parts of the final exam."
-                                        : "")),
+                List.of(TITLE.withDefault(stored.title())),
                 new ScoringFields(Optional.of(stored), _ -> stored.attempts(), () -> !stored.isPractice()),
-                new RestrictionFields(
-                        _ -> stored.lab().id(), _ -> stored.mode(), Optional.of(exam), stored.isPartOfFinalExam()),
+                new RestrictionFields(_ -> stored.lab().id(), _ -> stored.mode(), Optional.of(exam), parts),
                 Optional.of(stored.dates()));
     }
 
@@ -165,6 +161,7 @@ final class AssignmentForm extends Div {
                 new AssignmentTerms(values.get(TITLE), scoring.attemptRule(values), scoring.lateRule(values)),
                 scoring.weight(values),
                 dates.dates().orElseThrow(),
-                restrictions.settings(values));
+                restrictions.settings(values),
+                restrictions.partLimits(values));
     }
 }

@@ -15,6 +15,8 @@ import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.assignments.AssignmentResult;
 import io.faultline.course.assignments.AssignmentTerms;
+import io.faultline.course.assignments.Dates;
+import io.faultline.course.assignments.LateRule;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.exams.ExamSettings;
@@ -35,6 +37,7 @@ import io.faultline.units.Plural;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -87,22 +90,32 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
     public void beforeEnter(BeforeEnterEvent event) {
         removeAll();
         var courseClass = desk.classAt(event);
-        var assignment = desk.assignmentAt(event, courseClass).orElseThrow(NotFoundException::new);
+        var assignment = desk.partOrWholeAt(event, courseClass).orElseThrow(NotFoundException::new);
+        if (assignment.isPartOfFinalExam()) {
+            event.forwardTo(Desk.path(courseClass, "assignments", assignment.wholeId(), "settings")
+                    .substring(1));
+            return;
+        }
         boolean editable = desk.allows(courseClass, ClassPermission.MANAGE);
-        add(createHeader(courseClass, assignment, editable), createForm(courseClass, assignment, editable));
+        List<Assignment> parts = assignments.partsOf(assignment.id());
+        add(
+                createHeader(courseClass, assignment, parts, editable),
+                createForm(courseClass, assignment, parts, editable));
         if (DecisionLab.is(assignment.lab().id())) {
             labs.of(assignment.lab()).stream()
                     .flatMap(lab -> lab.situations().pool().stream())
                     .forEach(situation -> add(new ScenarioPane(situation)));
         }
-        rubrics.questions(assignment.id())
-                .forEach(question -> add(new RubricPane(rubrics, courseClass, assignment, question, editable)));
+        parts.forEach(part -> rubrics.questions(part.id())
+                .forEach(question -> add(new RubricPane(rubrics, courseClass, part, question, editable))));
     }
 
-    private Div createHeader(CourseClass courseClass, Assignment assignment, boolean editable) {
+    private Div createHeader(CourseClass courseClass, Assignment assignment, List<Assignment> parts, boolean editable) {
         var header = new AssignmentHeader(desk, courseClass, assignment, AssignmentHeader.Tab.SETTINGS);
         var lab = assignment.lab();
-        header.add(new Deed("Preview as a learner", () -> preview.open(lab.id(), assignment.mode(), lab.hash())));
+        if (!assignment.isFinalExam()) {
+            header.add(previewButton("Preview as a learner", assignment));
+        }
         if (editable && courseClass.isOpen()) {
             header.add(new Deed("Duplicate…", () -> {
                 if (getChildren().noneMatch(DuplicateForm.class::isInstance)) {
@@ -113,6 +126,13 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
         if (editable) {
             header.add(new Deed("Remove…", () -> RemovalQuestion.open(assignments, undo, courseClass, assignment)));
         }
+        if (assignment.isFinalExam()) {
+            var previews = new Div();
+            previews.addClassNames("act", "assignment-summary");
+            parts.forEach(part -> previews.add(
+                    previewButton("Preview " + part.partName(), part).small()));
+            return new Div(header, previews);
+        }
         String source = DecisionLab.is(lab.id())
                 ? "scenario"
                 : "lab revision " + lab.revision() + " · " + GivenWords.seeds(assignment.seeds());
@@ -121,7 +141,16 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
         return new Div(header, fixed);
     }
 
-    private Div createForm(CourseClass courseClass, Assignment assignment, boolean editable) {
+    private Deed previewButton(String text, Assignment assignment) {
+        return new Deed(
+                text,
+                () -> preview.open(
+                        assignment.lab().id(),
+                        assignment.mode(),
+                        assignment.lab().hash()));
+    }
+
+    private Div createForm(CourseClass courseClass, Assignment assignment, List<Assignment> parts, boolean editable) {
         var others = assignments.of(courseClass.id()).stream()
                 .filter(other -> !other.id().equals(assignment.id()))
                 .toList();
@@ -132,7 +161,11 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
                 LocalTimes.ofBrowser(),
                 clock.instant());
         ExamSettings exam = exams.settings(assignment.id());
-        var form = new AssignmentForm(context, assignment, exam);
+        Map<Assignment, ExamSettings> partSettings = new LinkedHashMap<>();
+        parts.stream()
+                .filter(Assignment::isPartOfFinalExam)
+                .forEach(part -> partSettings.put(part, exams.settings(part.id())));
+        var form = new AssignmentForm(context, assignment, exam, partSettings);
         if (!editable) {
             form.makeReadOnly();
             return form;
@@ -144,7 +177,8 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
                 () -> form.validate()
                         .ifPresentOrElse(
                                 why -> errors.refuse("Nothing was changed.", why),
-                                () -> confirmAndSave(assignment, exam, form.settings(), errors)));
+                                () -> confirmAndSave(
+                                        assignment, exam, withEditedLimits(form.settings(), partSettings), errors)));
         var hint = new Span("Changes also apply to attempts in progress, and grades are recalculated.");
         hint.addClassNames("dim", "s");
         var actions = new Div(save.primary(), hint);
@@ -158,15 +192,33 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
         // A group that was not edited keeps its stored values, which a colleague may have changed.
         Assignment stored = assignments.find(before.id());
         ExamSettings exam = after.exam().equals(examBefore) ? exams.settings(before.id()) : after.exam();
+        Dates dates = after.dates().equals(before.dates()) ? stored.dates() : after.dates();
+        LateRule late = after.terms().equals(termsOf(before))
+                ? stored.late()
+                : after.terms().late();
         EndingAttemptList.confirm(
-                running.endedBySettings(
-                        before.id(),
-                        after.dates().equals(before.dates()) ? stored.dates() : after.dates(),
-                        after.terms().equals(termsOf(before))
-                                ? stored.late()
-                                : after.terms().late(),
-                        exam.limitMinutes()),
+                assignments.partsOf(before.id()).stream()
+                        .flatMap(part -> running
+                                .endedBySettings(
+                                        part.id(),
+                                        dates,
+                                        late,
+                                        part.isPartOfFinalExam()
+                                                ? after.partLimits()
+                                                        .getOrDefault(
+                                                                part.id(),
+                                                                exams.settings(part.id())
+                                                                        .limitMinutes())
+                                                : exam.limitMinutes())
+                                .stream())
+                        .toList(),
                 () -> save(before, examBefore, after, errors));
+    }
+
+    private static AssignmentSettings withEditedLimits(AssignmentSettings all, Map<Assignment, ExamSettings> before) {
+        var edited = new LinkedHashMap<>(all.partLimits());
+        before.forEach((part, settings) -> edited.remove(part.id(), settings.limitMinutes()));
+        return new AssignmentSettings(all.terms(), all.weight(), all.dates(), all.exam(), edited);
     }
 
     private static AssignmentTerms termsOf(Assignment assignment) {
@@ -194,6 +246,10 @@ class AssignmentSettingsView extends Div implements BeforeEnterObserver {
         if (!after.exam().equals(examBefore)) {
             exams.configure(id, after.exam()).ifPresent(problems::add);
         }
+        after.partLimits()
+                .forEach((part, minutes) -> exams.configure(
+                                part, exams.settings(part).withLimit(minutes))
+                        .ifPresent(problems::add));
         if (problems.isEmpty()) {
             Said.done("The settings were saved.");
             Desk.again();

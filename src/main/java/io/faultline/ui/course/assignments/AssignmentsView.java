@@ -72,11 +72,6 @@ class AssignmentsView extends Div implements BeforeEnterObserver {
         var grow = new Span();
         grow.addClassName("grow");
         var tools = new Div(new H3(Plural.of(given.size(), "assignment", "assignments")), zone, grow);
-        if (given.stream().anyMatch(Assignment::isPartOfFinalExam)) {
-            var finalExam = new Anchor(Desk.path(one, "assignments", "final-exam"), "Final exam results");
-            finalExam.addClassName("btn");
-            tools.add(finalExam);
-        }
         if (editable) {
             tools.add(actions(one, false));
         }
@@ -88,11 +83,17 @@ class AssignmentsView extends Div implements BeforeEnterObserver {
                         one,
                         assignment,
                         turnouts.getOrDefault(assignment.id(), NOBODY),
-                        labs.isUnplayable(
-                                assignment.lab().id(), assignment.lab().hash()),
+                        needsLabUpdate(assignment),
                         times,
                         now))));
         add(tools, list);
+    }
+
+    private boolean needsLabUpdate(Assignment assignment) {
+        return (assignment.isFinalExam() ? assignments.partsOf(assignment.id()) : List.of(assignment))
+                .stream()
+                        .anyMatch(one ->
+                                labs.isUnplayable(one.lab().id(), one.lab().hash()));
     }
 
     private static List<Assignment> inListOrder(List<Assignment> all, Instant now) {

@@ -70,7 +70,7 @@ final class CourseForm extends Div {
                 _ -> AttemptRule.ANY_NUMBER,
                 () -> selection.selected().stream().anyMatch(item -> item.unit().isEmpty()));
         finalExam = new FinalExamFields(
-                context.others().stream().anyMatch(Assignment::isPartOfFinalExam) ? List.of() : outline.finalExam(),
+                context.others().stream().anyMatch(Assignment::isFinalExam) ? List.of() : outline.finalExam(),
                 context.times(),
                 () -> selection.selected().stream().anyMatch(item -> item.unit().isPresent()));
         dates = new DateFields(context.times(), context.now());

@@ -1,14 +1,9 @@
 package io.faultline.ui.course.assignments;
 
 import com.vaadin.flow.component.html.Div;
-import io.faultline.course.assignments.AssignmentKind;
 import io.faultline.course.assignments.AssignmentPlan;
-import io.faultline.course.assignments.AttemptRule;
 import io.faultline.course.assignments.Dates;
-import io.faultline.course.assignments.LateRule;
-import io.faultline.course.assignments.SeedKind;
 import io.faultline.lab.Lab;
-import io.faultline.lab.Mode;
 import io.faultline.ui.field.FormField;
 import io.faultline.ui.field.MomentField;
 import io.faultline.ui.form.FieldSpec;
@@ -25,14 +20,12 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// The part of the course form that adds the final exam. Its dates follow those of the course until they are edited.
 @NullMarked
 final class FinalExamFields extends Div {
 
-    private static final BigDecimal BUILD_SHARE = new BigDecimal("0.55");
     private static final int DAYS_OPEN = 7;
 
     private final List<Lab> parts;
@@ -99,7 +92,7 @@ final class FinalExamFields extends Div {
     }
 
     int count(FormValues values) {
-        return isIncluded(values) ? parts.size() : 0;
+        return isIncluded(values) ? 1 : 0;
     }
 
     private boolean isIncluded(FormValues values) {
@@ -136,23 +129,7 @@ final class FinalExamFields extends Div {
         if (!isIncluded(values) || dates().isEmpty()) {
             return List.of();
         }
-        BigDecimal total = weight(values, otherWeights);
-        int incidents = parts.size() - 1;
-        BigDecimal ofIncident = total.subtract(total.multiply(BUILD_SHARE))
-                .divide(BigDecimal.valueOf(Math.max(1, incidents)), 3, RoundingMode.HALF_UP);
-        BigDecimal ofBuild = total.subtract(ofIncident.multiply(BigDecimal.valueOf(incidents)))
-                .setScale(3, RoundingMode.HALF_UP);
-        return IntStream.range(0, parts.size())
-                .mapToObj(i -> new AssignmentPlan(
-                        parts.get(i).id(),
-                        i == 0 ? parts.getFirst().title() : "Final exam: incident " + i,
-                        Mode.EXAM,
-                        dates().orElseThrow(),
-                        AttemptRule.ONCE,
-                        new LateRule.NotAccepted(),
-                        SeedKind.PER_LEARNER,
-                        i == 0 ? ofBuild : ofIncident,
-                        AssignmentKind.FINAL_EXAM))
-                .toList();
+        return List.of(AssignmentPlan.ofFinalExam(
+                dates().orElseThrow(), weight(values, otherWeights).setScale(3, RoundingMode.HALF_UP)));
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.ui.course.assignments;
 
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.exams.ExamSettings;
 import io.faultline.lab.Mode;
 import io.faultline.lab.incident.IncidentSeries;
@@ -14,7 +15,9 @@ import io.faultline.units.Plural;
 import io.faultline.workbench.model.Restrictions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +40,7 @@ final class RestrictionFields {
     private final Optional<ExamSettings> stored;
     private final boolean finalExam;
     private final FieldSpec<Integer> limit;
+    private final Map<AssignmentId, FieldSpec<Integer>> partLimits = new LinkedHashMap<>();
     private final FieldSpec<Access> access;
     private final FieldSpec<Boolean> withhold;
 
@@ -44,15 +48,27 @@ final class RestrictionFields {
             Function<FormValues, String> lab,
             Function<FormValues, Mode> mode,
             Optional<ExamSettings> stored,
-            boolean finalExam) {
+            Map<Assignment, ExamSettings> parts) {
         this.lab = lab;
         this.mode = mode;
         this.stored = stored;
-        this.finalExam = finalExam;
+        finalExam = !parts.isEmpty();
+        parts.forEach((part, settings) -> {
+            var field = FormFields.integer(
+                            "limit" + part.id().value(),
+                            "Time limit: " + part.partName(),
+                            1,
+                            ExamSettings.MAX_MINUTES,
+                            "min")
+                    .optional()
+                    .halfWidth();
+            partLimits.put(
+                    part.id(), settings.limitMinutes().map(field::withDefault).orElse(field));
+        });
         var minutes = FormFields.integer("limit", "Time limit", 1, ExamSettings.MAX_MINUTES, "min")
                 .optional()
                 .help("Per attempt, from when the learner starts. Leave blank for no limit.")
-                .visibleWhen(this::isExam);
+                .visibleWhen(values -> isExam(values) && parts.isEmpty());
         limit = stored.flatMap(ExamSettings::limitMinutes)
                 .map(minutes::withDefault)
                 .orElse(minutes);
@@ -62,7 +78,7 @@ final class RestrictionFields {
         withhold = FormFields.checkBox("withhold", "Withhold the lab from practice until grades are released")
                 .defaultFrom(values -> stored.map(ExamSettings::withholdLab).orElseGet(() -> isExam(values)))
                 .helpFrom(
-                        values -> (isIncident(values)
+                        values -> (isIncident(values) || finalExam
                                         ? "Closes practice incidents and their debriefs in every topic. "
                                         : "")
                                 + (finalExam
@@ -73,12 +89,17 @@ final class RestrictionFields {
 
     /// Returns the fields, given the other assignments of the class and those that withhold their lab.
     List<FieldSpec<?>> fields(List<Assignment> others, List<Assignment> withholding) {
-        return List.of(
-                FormFields.heading("Restrictions"),
-                limit,
-                access,
-                withhold,
-                FormFields.note("overlap", values -> describeOverlap(values, others, withholding)));
+        List<FieldSpec<?>> fields = new ArrayList<>(List.of(FormFields.heading("Restrictions"), limit));
+        fields.addAll(partLimits.values());
+        fields.addAll(List.of(
+                access, withhold, FormFields.note("overlap", values -> describeOverlap(values, others, withholding))));
+        return fields;
+    }
+
+    Map<AssignmentId, Optional<Integer>> partLimits(FormValues values) {
+        Map<AssignmentId, Optional<Integer>> limits = new LinkedHashMap<>();
+        partLimits.forEach((part, field) -> limits.put(part, values.find(field)));
+        return limits;
     }
 
     ExamSettings settings(FormValues values) {

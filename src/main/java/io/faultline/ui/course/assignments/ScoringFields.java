@@ -59,7 +59,10 @@ final class ScoringFields {
                         "attempts", "Attempts", ScoringFields::parseAttempts, most -> most == 0 ? "" : most.toString())
                 .defaultFrom(values -> rule.apply(values).most())
                 .optional()
-                .help("Leave blank for unlimited. The best attempt counts.")
+                .help("Leave blank for unlimited. "
+                        + (stored.filter(Assignment::isFinalExam).isPresent()
+                                ? "Each is a sitting of all parts, and the best one counts."
+                                : "The best attempt counts."))
                 .visibleWhen(_ -> graded.getAsBoolean())
                 .halfWidth();
         weight = FormFields.decimal("weight", "Weight", new NumberRange(0, 1_000, 3, ""))

@@ -5,6 +5,7 @@ import io.faultline.course.AssignmentRevisions;
 import io.faultline.course.Assignments;
 import io.faultline.course.Attendance;
 import io.faultline.course.Extensions;
+import io.faultline.course.FinalExamResults;
 import io.faultline.course.Gradebook;
 import io.faultline.course.exams.Exams;
 import io.faultline.course.exams.MakeUpExams;
@@ -20,6 +21,7 @@ public record AssignmentServices(
         Desk desk,
         Assignments assignments,
         Gradebook gradebook,
+        FinalExamResults finalExams,
         Exams exams,
         Attendance attendance,
         RunningAttempts running,

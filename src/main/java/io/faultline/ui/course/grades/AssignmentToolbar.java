@@ -3,23 +3,28 @@ package io.faultline.ui.course.grades;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lab.Mode;
 import io.faultline.ui.course.AssignmentHeader;
+import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.units.Plural;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/// The state of an assignment and the actions for all its learners. The next step is the primary button.
+/// The state of an assignment and the actions for all its learners. The next step is the primary button. A part of a
+/// final exam leaves pausing and releasing to the page of the whole exam.
 @NullMarked
 final class AssignmentToolbar extends Div {
 
@@ -38,8 +43,10 @@ final class AssignmentToolbar extends Div {
             AssignmentServices services, CourseClass courseClass, Assignment assignment, Consumer<Boolean> setPaused) {
         this.assignment = assignment;
         Desk desk = services.desk();
-        supervises = assignment.mode() == Mode.EXAM && desk.allows(courseClass, ClassPermission.SUPERVISE);
-        mayGrade = desk.allows(courseClass, ClassPermission.GRADE);
+        supervises = assignment.mode() == Mode.EXAM
+                && !assignment.isPartOfFinalExam()
+                && desk.allows(courseClass, ClassPermission.SUPERVISE);
+        mayGrade = !assignment.isFinalExam() && desk.allows(courseClass, ClassPermission.GRADE);
         var limit = services.exams().settings(assignment.id()).limitMinutes();
         description = () -> assignment.mode().shown() + " · "
                 + Plural.of(assignment.lab().possible(), "point")
@@ -63,7 +70,7 @@ final class AssignmentToolbar extends Div {
                                         services.attendance().turnouts(courseClass.id()),
                                         one -> one.id().equals(assignment.id()))
                                 .openCollapsed());
-        release.setVisible(desk.allows(courseClass, ClassPermission.MANAGE));
+        release.setVisible(!assignment.isPartOfFinalExam() && desk.allows(courseClass, ClassPermission.MANAGE));
         var actions = new Div(pause, grade, release);
         actions.addClassName("act");
         actions.getChildren().forEach(action -> action.addClassName("btn"));
@@ -73,7 +80,24 @@ final class AssignmentToolbar extends Div {
         summary.addClassNames("dim", "s");
         var line = new Div(summary);
         line.addClassName("assignment-summary");
-        add(header, line, pausedNote);
+        add(header, line);
+        if (assignment.isFinalExam()) {
+            add(partLinks(courseClass, services.assignments().partsOf(assignment.id())));
+        }
+        add(pausedNote);
+    }
+
+    private static Nav partLinks(CourseClass courseClass, List<Assignment> parts) {
+        var links = new Nav(new Span("Scores, results and regrades of each part:"));
+        links.addClassNames("exam-parts", "s");
+        links.setAriaLabel("Parts");
+        BigDecimal shares = parts.stream().map(Assignment::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
+        for (Assignment part : parts) {
+            String share = Count.points(part.weight().movePointRight(2).divide(shares, 1, RoundingMode.HALF_UP));
+            links.add(new Anchor(
+                    Desk.path(courseClass, "assignments", part.id()), part.partName() + " (" + share + "%)"));
+        }
+        return links;
     }
 
     /// Returns whether this is an exam that the caller may pause.
@@ -92,7 +116,9 @@ final class AssignmentToolbar extends Div {
         pause.setVisible(supervises && (paused || running));
         pause.setText(paused ? "Resume exam" : "Pause exam");
         pause.setClassName("primary", paused);
-        grade.setVisible(mayGrade && waiting);
+        grade.setVisible(mayGrade
+                && rows.stream()
+                        .anyMatch(row -> row.line().waits() && !row.line().notChecked()));
         grade.setClassName("primary", !paused);
         release.setClassName("primary", ready && !paused && !waiting && !assignment.isReleased());
         if (paused) {

@@ -36,7 +36,7 @@ class AssignmentView extends Div implements BeforeEnterObserver, HasDynamicTitle
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         var courseClass = services.desk().classAt(event);
-        var assignment = services.desk().assignmentAt(event, courseClass).orElseThrow(NotFoundException::new);
+        var assignment = services.desk().partOrWholeAt(event, courseClass).orElseThrow(NotFoundException::new);
         LearnersPane current = pane;
         if (current == null || !assignment.equals(shown)) {
             current = new LearnersPane(services, courseClass, assignment);

@@ -9,7 +9,9 @@ import com.vaadin.flow.data.provider.SortDirection;
 import com.vaadin.flow.data.renderer.LitRenderer;
 import com.vaadin.flow.function.ValueProvider;
 import io.faultline.account.person.PersonId;
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.Lateness;
+import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.LearnerOrder;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.StatusStyle;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.springframework.util.StringUtils;
 
 /// The learners of an assignment. Cells are text or small templates, so thousands of rows sort and filter at once.
 final class BookGrid extends Grid<LearnerTableRow> {
@@ -52,10 +55,12 @@ final class BookGrid extends Grid<LearnerTableRow> {
     private final Column<LearnerTableRow> automatic;
     private final Column<LearnerTableRow> manual;
     private final Column<LearnerTableRow> steps;
+    private final List<Column<LearnerTableRow>> parts = new ArrayList<>();
     private boolean sheetOpen;
 
+    /// @param examParts those of a final exam, and otherwise none
     /// @param choose called with the line that was chosen, or with nothing when it was let go
-    BookGrid(Consumer<Optional<LearnerTableRow>> choose) {
+    BookGrid(List<Assignment> examParts, Consumer<Optional<LearnerTableRow>> choose) {
         addClassNames("desk-grid", "book");
         addThemeVariants(GridVariant.NO_BORDER);
         getElement().setAttribute("aria-label", "Learners");
@@ -70,17 +75,27 @@ final class BookGrid extends Grid<LearnerTableRow> {
                 .setFrozen(true)
                 .setRowHeader(true);
         addColumn(LitRenderer.<LearnerTableRow>of(STATUS)
-                        .withProperty("words", row -> row.line().status().label())
+                        .withProperty("words", row -> row.line().statusLabel())
                         .withProperty("tone", row -> style(row).tone())
                         .withProperty("mark", row -> style(row).mark().name().toLowerCase(Locale.ROOT))
                         .withProperty("detail", LearnerTableRow::statusDetail)
                         .withProperty("review", LearnerTableRow::reviewFlag))
                 .setHeader("Status")
-                .setComparator(row -> row.line().status())
+                .setComparator(
+                        Comparator.comparing((LearnerTableRow row) -> row.line().status())
+                                .thenComparing(row -> row.line().statusLabel()))
                 .setWidth("150px")
                 .setFlexGrow(2);
         figure("Final", line -> points(line.points()), line -> line.points().orElse(NONE), "76px")
                 .setPartNameGenerator(_ -> "num final");
+        for (int i = 0; i < examParts.size(); i++) {
+            int index = i;
+            parts.add(figure(
+                    StringUtils.capitalize(examParts.get(i).partName()),
+                    line -> describe(line.parts().get(index)),
+                    line -> line.parts().get(index).points().orElse(NONE),
+                    "112px"));
+        }
         automatic = figure(
                 "Automatic",
                 line -> points(line.automatic()),
@@ -137,7 +152,8 @@ final class BookGrid extends Grid<LearnerTableRow> {
 
     private void updateColumns() {
         List<LearnerTableRow> detailed = sheetOpen ? List.of() : shown;
-        List.of(automatic, manual).forEach(column -> column.setVisible(!sheetOpen));
+        List.of(automatic, manual).forEach(column -> column.setVisible(!sheetOpen && parts.isEmpty()));
+        parts.forEach(column -> column.setVisible(!sheetOpen));
         steps.setVisible(detailed.stream().anyMatch(row -> row.line().of() > 1));
         late.setVisible(detailed.stream().anyMatch(row -> row.line().late().isPresent()));
         exceptions.setVisible(
@@ -177,7 +193,16 @@ final class BookGrid extends Grid<LearnerTableRow> {
     }
 
     private static StatusStyle style(LearnerTableRow row) {
-        return StatusStyle.of(row.line().status());
+        return StatusStyle.of(row.line().status(), row.line().outcome());
+    }
+
+    private static String describe(GradeCell part) {
+        return part.points()
+                .map(Count::points)
+                .orElse(
+                        part.status() == GradeCell.Status.NOT_DUE
+                                ? ""
+                                : part.status().label());
     }
 
     private static String points(Optional<BigDecimal> points) {

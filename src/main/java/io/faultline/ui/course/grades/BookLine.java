@@ -3,6 +3,7 @@ package io.faultline.ui.course.grades;
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Lateness;
 import io.faultline.course.grades.AttemptGrade;
+import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.LearnerGrade;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// @param notes     what qualifies the status
 /// @param steps     done; -1 where nothing is begun
 /// @param belowPass the points that enter the total do not pass
+/// @param outcome of a final exam, which also has `parts`
 record BookLine(
         PersonId learner,
         String name,
@@ -37,7 +39,9 @@ record BookLine(
         boolean needsLook,
         boolean notChecked,
         Optional<Lateness> late,
-        boolean belowPass) {
+        boolean belowPass,
+        Optional<FinalExamResult.Outcome> outcome,
+        List<GradeCell> parts) {
 
     static BookLine of(LearnerGrade grade, PassMark pass) {
         GradeRow row = grade.row();
@@ -56,14 +60,26 @@ record BookLine(
                 standing.map(Standing::steps).orElse(0),
                 row.automatic(),
                 row.byHand(),
-                row.points().or(grade.cell()::countedPoints),
+                row.points().or(grade.cell()::points).or(grade.cell()::countedPoints),
                 row.waiting(),
-                row.needsLook(),
+                grade.withAttempts().stream().anyMatch(one -> one.row().needsLook()),
                 shown.filter(one -> one.sheet().inputs().needsHealthReview()).isPresent(),
                 shown.flatMap(AttemptGrade::late),
-                grade.status().countsAsZero()
-                        ? pass.percent() > 0
-                        : (grade.status() == GradeCell.Status.GRADED && pass.fails(row)));
+                grade.cell()
+                        .outcome()
+                        .map(FinalExamResult.Outcome::isFailure)
+                        .orElseGet(() -> grade.status().countsAsZero()
+                                ? pass.percent() > 0
+                                : (grade.status() == GradeCell.Status.GRADED && pass.fails(row))),
+                grade.cell().outcome(),
+                grade.parts().stream().map(LearnerGrade::cell).toList());
+    }
+
+    /// Returns the status, or for a final exam that is graded whether it is passed.
+    String statusLabel() {
+        return outcome.filter(_ -> status == GradeCell.Status.GRADED)
+                .map(FinalExamResult.Outcome::shortLabel)
+                .orElse(status.label());
     }
 
     /// Practice that has not passed was submitted too, although its status has no points.

@@ -15,7 +15,7 @@ public final class CheckNames {
     /// @param lab as it is read in the attempt, or as it was written
     public static String of(Lab lab, String id) {
         return lab.check(id)
-                .map(check -> plain(TaskWords.plain(TaskWords.html(lab, check))))
+                .map(check -> plain(TaskWords.plain(TaskWords.html(lab, check))) + TaskWords.part(lab, check))
                 .orElse(id);
     }
 

@@ -97,7 +97,8 @@ final class ExceptionForm {
             options.add(FieldOption.of(
                     Kind.MAKE_UP,
                     "Make-up",
-                    "One more attempt, worth " + credit(assignment, 1) + " as a first attempt and "
+                    (assignment.isFinalExam() ? "One more sitting of all parts" : "One more attempt") + ", worth "
+                            + credit(assignment, 1) + " as a first attempt and "
                             + credit(assignment, 2)
                             + " as a second. Learners may already have seen the correct answers."));
         }

@@ -36,7 +36,7 @@ final class ExportDialog extends Dialog {
     private final CourseClass courseClass;
     private final Select<ExportShape> shape = new Select<>();
     private final Map<GradeMatrix.Column, Checkbox> choices = new LinkedHashMap<>();
-    private final Checkbox zeros = new Checkbox("Export missing and overdue work as 0");
+    private final Checkbox zeros = new Checkbox("Export missing and overdue work as 0", true);
     private final Div canvas = new Div();
     private final Div notices = new Div();
     private final Div action = new Div();
@@ -64,7 +64,7 @@ final class ExportDialog extends Dialog {
         if (editsCanvasIds) {
             canvas.add(new CanvasColumns(assignments, courseClass, this::reset));
         }
-        zeros.setHelperText("Otherwise its cells are empty, like those of work that is not yet due");
+        zeros.setHelperText("As in the total. Otherwise its cells are empty.");
         zeros.addClassName("export-zeros");
         zeros.addValueChangeListener(_ -> reset());
         add(help, shape, new Div(zeros), choices(columns), canvas);
@@ -114,7 +114,8 @@ final class ExportDialog extends Dialog {
     private void reset() {
         var selected = selected();
         canvas.setVisible(shape.getValue() == ExportShape.CANVAS);
-        zeros.setVisible(shape.getValue() != ExportShape.WORKBOOK);
+        zeros.setVisible(shape.getValue() == ExportShape.CANVAS || shape.getValue() == ExportShape.SPREADSHEET);
+        shape.setHelperText(describe(shape.getValue()));
         export.setEnabled(!selected.isEmpty());
         action.removeAll();
         action.add(export);
@@ -123,6 +124,15 @@ final class ExportDialog extends Dialog {
             notices.add(new Paragraph("Select at least one assignment."));
         }
         warnIfUnreleased(new GradeMatrix(selected, List.of()).unreleased());
+    }
+
+    private static String describe(ExportShape format) {
+        return switch (format) {
+            case MOODLE_BY_EMAIL, MOODLE_BY_ID_NUMBER, MOODLE_BY_USERNAME ->
+                "One Total column, with the weighted total of the selected assignments";
+            case CANVAS -> "An assignment is worth 100 points for each unit of its weight";
+            case WORKBOOK, SPREADSHEET -> "";
+        };
     }
 
     private void export() {
@@ -134,7 +144,7 @@ final class ExportDialog extends Dialog {
         warnIfUnreleased(file.unreleased());
         if (file.incomplete() > 0) {
             warn(Plural.of(file.incomplete(), "grade is", "grades are")
-                    + " incomplete because answers wait for grading.");
+                    + " pending. Files for Moodle and Canvas leave them empty; others have the points so far.");
         }
         if (!file.leftOut().isEmpty()) {
             var names = file.leftOut().stream()

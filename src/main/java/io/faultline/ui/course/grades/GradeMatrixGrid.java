@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.data.renderer.LitRenderer;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.WeightedTotal;
@@ -122,7 +123,8 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
     }
 
     private static String cssClass(GradeCell cell) {
-        return "is-" + cell.status().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "is-" + cell.status().name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + (cell.outcome().filter(FinalExamResult.Outcome::isFailure).isPresent() ? " is-failed" : "");
     }
 
     private static String points(GradeCell cell) {
@@ -130,7 +132,9 @@ final class GradeMatrixGrid extends Grid<GradeMatrix.Row> {
     }
 
     private static String note(GradeCell cell) {
-        return cell.status() == GradeCell.Status.GRADED ? "" : cell.status().label();
+        return cell.status() == GradeCell.Status.GRADED
+                ? cell.outcome().map(FinalExamResult.Outcome::shortLabel).orElse("")
+                : cell.status().label();
     }
 
     private static String percent(WeightedTotal total) {

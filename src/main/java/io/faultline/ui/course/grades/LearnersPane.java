@@ -38,7 +38,7 @@ final class LearnersPane extends Div {
     private final PassMark pass;
     private final AssignmentToolbar toolbar;
     private final Figures<BookFilter.Only> figures = new Figures<>("Filter", this::toggle);
-    private final BookGrid grid = new BookGrid(this::navigate);
+    private final BookGrid grid;
     private final Div detail = new Div();
     private final AttemptSelection attempt = new AttemptSelection();
     private List<LearnerGrade> grades = List.of();
@@ -51,13 +51,16 @@ final class LearnersPane extends Div {
         this.services = services;
         this.courseClass = courseClass;
         this.assignment = assignment;
-        pass = PassMark.of(services.labs().of(assignment.lab()));
+        List<Assignment> parts = services.assignments().partsOf(assignment.id());
+        pass = PassMark.of(services.labs().of(parts.getFirst().lab()));
+        grid = new BookGrid(assignment.isFinalExam() ? parts : List.of(), this::navigate);
         toolbar =
                 new AssignmentToolbar(services, courseClass, assignment, paused -> setPaused(Optional.empty(), paused));
         boolean manages = services.desk().allows(courseClass, ClassPermission.MANAGE);
-        if (manages || toolbar.supervises()) {
+        boolean grantsExceptions = manages && !assignment.isPartOfFinalExam();
+        if (grantsExceptions || toolbar.supervises()) {
             grid.addActions(
-                    manages,
+                    grantsExceptions,
                     toolbar.supervises(),
                     row -> editException(Optional.of(row)),
                     (learner, paused) -> setPaused(Optional.of(learner), paused));
@@ -66,14 +69,14 @@ final class LearnersPane extends Div {
         detail.addClassName("detail");
         var content = new Div(grid, detail);
         content.addClassName("master-detail");
-        if (services.labs().isUnplayable(assignment.lab())) {
-            toolbar.add(UnplayableRevisionNotice.create(assignment, services.revisions(), manages));
-        }
-        add(toolbar, createFilters(manages), content);
+        parts.stream()
+                .filter(part -> services.labs().isUnplayable(part.lab()))
+                .forEach(part -> toolbar.add(UnplayableRevisionNotice.create(part, services.revisions(), manages)));
+        add(toolbar, createFilters(grantsExceptions), content);
         refresh(true);
     }
 
-    private Div createFilters(boolean manages) {
+    private Div createFilters(boolean grantsExceptions) {
         for (var only : BookFilter.Only.values()) {
             figures.with(only, only.words(), only.isHot());
         }
@@ -85,7 +88,7 @@ final class LearnersPane extends Div {
         search.setValueChangeMode(ValueChangeMode.LAZY);
         search.addValueChangeListener(event -> applyFilter(filter.with(event.getValue())));
         var tools = new Div(figures, search);
-        if (manages) {
+        if (grantsExceptions) {
             tools.add(new Deed("Add exception…", () -> editException(Optional.empty())));
         }
         tools.addClassNames("desk-tools", "book-tools");
@@ -116,7 +119,10 @@ final class LearnersPane extends Div {
                     .ifPresent(allowance -> detail.add(ExceptionWords.note(
                             assignment.dates(), allowance, services.clock().instant())));
         });
-        detail.add(services.sheets().of(courseClass, assignment, grade.row(), attempt, this::reload));
+        detail.add(
+                assignment.isFinalExam()
+                        ? new FinalExamPane(courseClass, services.finalExams().of(assignment.id(), learner))
+                        : services.sheets().of(courseClass, assignment, grade.row(), attempt, this::reload));
     }
 
     private void reload() {

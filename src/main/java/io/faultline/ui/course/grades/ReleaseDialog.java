@@ -112,10 +112,7 @@ public final class ReleaseDialog {
 
     private List<Assignment> selected() {
         List<AssignmentId> ids = panel.values().find(choice).orElse(List.of());
-        boolean finalExam = unreleased.stream().anyMatch(one -> one.isPartOfFinalExam() && ids.contains(one.id()));
-        return unreleased.stream()
-                .filter(one -> ids.contains(one.id()) || (finalExam && one.isPartOfFinalExam()))
-                .toList();
+        return unreleased.stream().filter(one -> ids.contains(one.id())).toList();
     }
 
     private String describe(List<Assignment> selected) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// @param missing get 0 points
 /// @param without have no grade yet
-/// @param waiting have a grade with ungraded answers
+/// @param waiting have a grade with ungraded answers or an unfinished check
 /// @param exam empty unless the assignment is an exam
 record ReleaseEffects(long graded, long missing, long without, long waiting, Optional<ExamStatus> exam) {
 
@@ -55,7 +55,8 @@ record ReleaseEffects(long graded, long missing, long without, long waiting, Opt
                 + sentence(without, (without == 1 ? " has" : " have") + " no grade yet.")
                 + sentence(
                         waiting,
-                        (waiting == 1 ? " has" : " have") + " ungraded answers, which score 0 until you grade them.");
+                        (waiting == 1 ? " has" : " have")
+                                + " ungraded answers or a check to review. Those grades are pending until you finish.");
     }
 
     /// Says whom the release stops, and who can finish.

@@ -9,10 +9,12 @@ import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.course.grades.CheckLine;
+import io.faultline.course.grades.GradeLine;
 import io.faultline.course.grades.GradeSheet;
 import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.ManualMark;
 import io.faultline.grading.Verdict;
+import io.faultline.lab.Lab;
 import io.faultline.lab.RubricItem;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.fabric.Glyph;
@@ -47,14 +49,22 @@ public final class SheetTable extends NativeTable {
                 .sorted(Comparator.comparingInt(
                         line -> lab.stepIndex(line.result().check())))
                 .forEach(line -> body.add(row(line, acts.apply(line))));
-        addSteps(this, sheet);
+        addSteps(this, sheet, lab.lab());
     }
 
     /// Appends the steps from the sum of the checks to the grade.
-    public static void addSteps(NativeTable table, GradeSheet sheet) {
+    ///
+    /// @param played the lab of the attempt, which names its essential outcomes
+    public static void addSteps(NativeTable table, GradeSheet sheet, Optional<Lab> played) {
         var foot = table.addBody();
         foot.addClassName("sheet-steps");
-        sheet.lines().forEach(line -> foot.add(step(line.words(), line.by(), signed(line.amount()))));
+        String missed = played.stream()
+                .flatMap(one -> one.scoring().goalsOf(sheet::missesEssential).stream())
+                .collect(Collectors.joining(" "));
+        for (GradeLine line : sheet.lines()) {
+            boolean named = line.kind() == GradeLine.Kind.ESSENTIAL_OUTCOME && !missed.isEmpty();
+            foot.add(step(line.words() + (named ? ". Missed: " + missed : ""), line.by(), signed(line.amount())));
+        }
         foot.add(total(sheet));
     }
 

@@ -18,7 +18,7 @@ record Subjects(Map<AssignmentId, String> titles, Map<PersonId, String> names) {
     static Subjects of(ClassId id, Courses courses, Assignments assignments) {
         var titles = new LinkedHashMap<AssignmentId, String>();
         var names = new LinkedHashMap<PersonId, String>();
-        assignments.of(id).forEach(given -> titles.put(given.id(), given.title()));
+        assignments.withParts(id).forEach(given -> titles.put(given.id(), given.title()));
         courses.roster(id)
                 .forEach(member ->
                         names.put(member.person().id(), member.person().name()));

@@ -29,6 +29,7 @@ final class LivePane extends Div {
 
     private final CourseClass one;
     private final List<Assignment> given;
+    private final List<Assignment> supervised;
     private final MessagesPane messages;
     private final Runnable refresh;
     private final Figures<LiveChoice.Only> figures = new Figures<LiveChoice.Only>(
@@ -54,7 +55,11 @@ final class LivePane extends Div {
 
     LivePane(CourseClass one, List<Assignment> given, LiveChoice choice, MessagesPane messages, Runnable refresh) {
         this.one = one;
-        this.given = given;
+        this.given =
+                given.stream().filter(assignment -> !assignment.isFinalExam()).toList();
+        supervised = given.stream()
+                .filter(exam -> exam.mode() == Mode.EXAM && !exam.isPartOfFinalExam())
+                .toList();
         this.choice = choice;
         this.messages = messages;
         this.refresh = refresh;
@@ -73,9 +78,8 @@ final class LivePane extends Div {
     ///
     /// @param active exams that are linked even after their release
     void linkExams(Instant now, Set<AssignmentId> active) {
-        var links = given.stream()
-                .filter(exam -> exam.mode() == Mode.EXAM)
-                .filter(exam -> watched().equals(Optional.of(exam))
+        var links = supervised.stream()
+                .filter(exam -> watched().map(Assignment::wholeId).equals(Optional.of(exam.id()))
                         || active.contains(exam.id())
                         || (!exam.isReleased() && !now.isBefore(exam.dates().opensAt())))
                 .toList();

@@ -94,7 +94,7 @@ class LiveView extends Div implements BeforeEnterObserver {
 
     private void show(CourseClass one, LiveChoice choice) {
         var messages = new MessagesPane(one, courses, announcements, requests);
-        shown = new LivePane(one, assignments.of(one.id()), choice, messages, this::refresh);
+        shown = new LivePane(one, assignments.withParts(one.id()), choice, messages, this::refresh);
         add(shown);
         refresh();
     }

@@ -131,9 +131,7 @@ record AssignmentAgenda(List<MyAssignment> next, List<MyAssignment> others, Set<
         if (now.isBefore(one.dates().opensAt())) {
             return Stage.UPCOMING;
         }
-        return one.tried().isEmpty() || one.open().isPresent() || notDone.contains(one.id())
-                ? Stage.TO_DO
-                : Stage.SUBMITTED;
+        return one.isUnfinished() || notDone.contains(one.id()) ? Stage.TO_DO : Stage.SUBMITTED;
     }
 
     private static Instant deadline(MyAssignment one) {

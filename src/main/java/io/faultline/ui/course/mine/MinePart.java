@@ -40,6 +40,7 @@ class MinePart implements FirstPagePart, AssignedLabs {
     public Set<String> open() {
         var times = LocalTimes.ofBrowser();
         return services.assignments().mine().stream()
+                .flatMap(given -> given.withLabs().stream())
                 .filter(given ->
                         MineState.of(given, times, clock.instant()).act().isPresent())
                 .map(MyAssignment::lab)
@@ -52,6 +53,7 @@ class MinePart implements FirstPagePart, AssignedLabs {
                         services.assignments().mine(), services.labs().course(), clock.instant())
                 .toDo()
                 .stream()
+                .flatMap(given -> given.withLabs().stream())
                 .map(given -> new Pending(new Task.OfLab(given.lab()), given.mode() == Mode.EXAM))
                 .toList();
     }
@@ -68,7 +70,8 @@ class MinePart implements FirstPagePart, AssignedLabs {
     @Override
     public Component assignmentsOf(String labId) {
         var mine = services.assignments().mine().stream()
-                .filter(given -> given.lab().equals(labId))
+                .filter(given ->
+                        given.withLabs().stream().anyMatch(part -> part.lab().equals(labId)))
                 .toList();
         return new YourAssignments(mine, services, LocalTimes.ofBrowser(), clock.instant(), true);
     }

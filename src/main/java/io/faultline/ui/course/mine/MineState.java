@@ -47,7 +47,7 @@ record MineState(Optional<String> act, String why, String left) {
         if (isOver(given, now)) {
             return new MineState(Optional.empty(), over(given, times, now), left);
         }
-        int next = given.tried().size() + 1;
+        int next = given.used() + 1;
         if (!given.rule().allows(next)) {
             return new MineState(
                     Optional.empty(),
@@ -89,11 +89,11 @@ record MineState(Optional<String> act, String why, String left) {
         if (given.exam().endedByRelease()) {
             return "no attempts left";
         }
-        String worth = GivenWords.worth(given.rule(), given.tried().size() + 1);
+        String worth = GivenWords.worth(given.rule(), given.used() + 1);
         if (given.rule().most() == 0) {
             return "unlimited attempts" + worth;
         }
-        int left = Math.max(0, given.rule().most() - given.tried().size());
+        int left = Math.max(0, given.rule().most() - given.used());
         return left == 0
                 ? "no attempts left"
                 : Plural.of(left, "attempt", "attempts") + " left of "

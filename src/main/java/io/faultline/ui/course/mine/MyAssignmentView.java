@@ -19,7 +19,8 @@ import jakarta.annotation.security.RolesAllowed;
 import java.time.InstantSource;
 import java.util.List;
 
-/// One assignment of a learner, where a link from a learning platform leads. Opening the page starts nothing.
+/// One assignment of a learner, where a link from a learning platform leads. Opening the page starts nothing. The
+/// address of a part shows its final exam.
 @Route(value = MyAssignmentView.ROUTE + "/:" + Desk.ASSIGNMENT + Desk.NUMBER, layout = MainLayout.class)
 @PageTitle("Assignment · Faultline")
 @RolesAllowed(Role.LEARNERS)
@@ -44,7 +45,8 @@ public class MyAssignmentView extends Div implements BeforeEnterObserver {
     public void beforeEnter(BeforeEnterEvent event) {
         long id = Desk.number(event, Desk.ASSIGNMENT).orElseThrow(NotFoundException::new);
         MyAssignment assignment = services.assignments().mine().stream()
-                .filter(mine -> mine.id().value() == id)
+                .filter(mine -> mine.id().value() == id
+                        || mine.parts().stream().anyMatch(part -> part.id().value() == id))
                 .findFirst()
                 .orElseThrow(NotFoundException::new);
         removeAll();

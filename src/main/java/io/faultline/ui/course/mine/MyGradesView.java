@@ -2,11 +2,14 @@ package io.faultline.ui.course.mine;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.PageTitle;
 import com.vaadin.flow.router.Route;
 import io.faultline.account.person.Role;
+import io.faultline.ui.course.FinalExamSummary;
 import io.faultline.ui.course.Nothing;
 import io.faultline.ui.shell.LocalTimes;
 import io.faultline.ui.shell.MainLayout;
@@ -44,7 +47,11 @@ class MyGradesView extends Div implements BeforeEnterObserver {
         if (cards.isEmpty()) {
             add(new Nothing("You have no assignments. Practice is not graded."));
         }
-        services.finalExams().mine().forEach(result -> add(new FinalExamSection(result)));
+        services.finalExams()
+                .mine()
+                .forEach(result -> add(new Section(
+                        new H2(result.exam().title()),
+                        new FinalExamSummary(result, part -> part.attempt().map(id -> "/result/" + id)))));
         cards.forEach(card -> add(new ReportCardSection(
                 card, LocalTimes.ofBrowser(), services.clock().instant())));
     }

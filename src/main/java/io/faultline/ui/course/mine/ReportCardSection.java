@@ -18,6 +18,7 @@ import io.faultline.units.Plural;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.springframework.util.StringUtils;
 
 /// The total and the table of grades of one class.
 final class ReportCardSection extends Section {
@@ -71,11 +72,18 @@ final class ReportCardSection extends Section {
         var cell = new NativeTableHeaderCell(title);
         cell.getElement().setAttribute("scope", "row");
         for (var attempt : entry.submissions()) {
-            var link = new Anchor("/result/" + attempt.id(), "Attempt " + attempt.number());
+            var link = new Anchor(
+                    "/result/" + attempt.id(),
+                    attempt.part().isEmpty()
+                            ? "Attempt " + attempt.number()
+                            : StringUtils.capitalize(attempt.part())
+                                    + (attempt.number() > 1 ? ", attempt " + attempt.number() : ""));
             link.setAriaLabel(link.getText() + ": " + entry.column().heading());
             var code = new Span(attempt.receipt().code());
             code.addClassName("num");
-            String counts = attempt.counts() && entry.submissions().size() > 1 ? " (counts)" : "";
+            String counts = attempt.counts() && entry.submissions().stream().anyMatch(other -> other.number() > 1)
+                    ? " (counts)"
+                    : "";
             String submitted = ", submitted " + times.words(attempt.receipt().at(), now) + ", receipt ";
             cell.add(new Paragraph(link, new Span(counts + submitted), code));
         }
@@ -101,6 +109,10 @@ final class ReportCardSection extends Section {
                     entry.closedBecause().isPresent() ? "Closed for now" : entry.statusLabel() + ", not released"));
         } else if (entry.status() != GradeCell.Status.GRADED) {
             cell.add(new Paragraph(entry.statusLabel()));
+        } else {
+            entry.cell()
+                    .flatMap(GradeCell::outcome)
+                    .ifPresent(outcome -> cell.add(new Paragraph(outcome.shortLabel())));
         }
         return cell;
     }

@@ -4,29 +4,21 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Article;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
-import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.ClassState;
 import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.MyAssignment;
-import io.faultline.course.assignments.StartResult;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.ReportCard;
-import io.faultline.lab.Mode;
 import io.faultline.ui.course.Count;
-import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.GivenWords;
-import io.faultline.ui.course.Question;
 import io.faultline.ui.course.StatusStyle;
 import io.faultline.ui.course.Told;
 import io.faultline.ui.exam.DurationText;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.shell.LocalTimes;
-import io.faultline.units.Plural;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +56,7 @@ final class YourCard extends Article {
         var due = new Span(ended.orElseGet(() -> GivenWords.due(given.dates(), given.late(), now)));
         String limit = given.exam()
                 .timeLimit()
+                .filter(_ -> given.parts().isEmpty())
                 .map(time -> " · time limit " + GivenWords.exactTime(time))
                 .orElse("");
         due.addClassName("due");
@@ -79,9 +72,21 @@ final class YourCard extends Article {
             line.add(dates);
         }
         line.addClassName("when");
-        var side = new Div(standing(), acts(state, primary));
+        var side = new Div(standing());
         side.addClassName("your-side");
-        add(about, line, side, told);
+        add(about, line, side);
+        if (given.parts().isEmpty()) {
+            side.add(acts(state, primary));
+        } else {
+            add(new ExamPartList(given, submissions(), services, times, primary, told));
+            if (entry.flatMap(ReportCard.Entry::cell).isPresent()) {
+                var result = new Anchor("/grades", "View result");
+                result.addClassName("btn");
+                result.setAriaLabel("View result: " + given.title());
+                side.add(new Div(result));
+            }
+        }
+        add(told);
     }
 
     private String describeDates() {
@@ -112,6 +117,11 @@ final class YourCard extends Article {
                             : "of " + maximum + " points, released");
             words.addClassNames("dim", "s");
             standing.add(figure, words);
+            entry.flatMap(ReportCard.Entry::cell)
+                    .ifPresent(cell -> cell.outcome()
+                            .filter(_ -> cell.status() == GradeCell.Status.GRADED)
+                            .ifPresent(outcome -> standing.add(
+                                    marked(StatusStyle.of(cell.status(), cell.outcome()), outcome.shortLabel()))));
         }
         entry.filter(one -> grade.isEmpty()
                         || one.status() != GradeCell.Status.GRADED
@@ -139,7 +149,7 @@ final class YourCard extends Article {
     private Span state(ReportCard.Entry shown) {
         var parts = new ArrayList<>(List.of(shown.statusLabel()));
         if (given.open().isPresent()) {
-            if (shown.status().hasPoints()) {
+            if (shown.status().hasPoints() && given.parts().isEmpty()) {
                 parts.add("attempt " + given.tried().size() + " in progress");
             }
             if (given.exam().paused()) {
@@ -150,11 +160,15 @@ final class YourCard extends Article {
                     .filter(_ -> given.exam().timeLimit().isPresent() && given.classState() != ClassState.ARCHIVED)
                     .ifPresent(time -> parts.add(DurationText.of(time) + " left"));
         }
-        if (shown.status().countsAsZero()) {
+        if (shown.status().countsAsZero()
+                && (given.parts().isEmpty() || given.tried().isEmpty())) {
             parts.add("counts as 0");
         }
-        var style = StatusStyle.of(shown.status());
-        var state = new Span(new Glyph(style.mark()), new Span(String.join(", ", parts)));
+        return marked(StatusStyle.of(shown.status()), String.join(", ", parts));
+    }
+
+    private static Span marked(StatusStyle style, String text) {
+        var state = new Span(new Glyph(style.mark()), new Span(text));
         state.setClassName("st " + style.tone());
         return state;
     }
@@ -164,11 +178,9 @@ final class YourCard extends Article {
         acts.addClassName("act");
         state.act()
                 .ifPresentOrElse(
-                        words -> {
-                            var start = new NativeButton(words, _ -> begin(state));
-                            start.addClassName("btn");
+                        _ -> {
+                            var start = new StartButton(given, state, services, times, told);
                             start.setClassName("primary", primary);
-                            start.setAriaLabel(words + ": " + given.title());
                             acts.add(start);
                         },
                         () -> {
@@ -183,57 +195,17 @@ final class YourCard extends Article {
             sheet.getElement().setAttribute("aria-label", sheet.getText() + ": " + given.title());
             acts.add(sheet);
         });
-        if (given.released() && is(Assignment::isPartOfFinalExam)) {
-            acts.add(new Anchor("/grades", "Result of the whole exam"));
-        }
         return acts;
-    }
-
-    /// An exam asks first.
-    private void begin(MineState state) {
-        if (given.mode() != Mode.EXAM || given.open().isPresent()) {
-            start();
-            return;
-        }
-        var lab = services.labs().offered().stream()
-                .filter(one -> one.id().equals(given.lab()))
-                .findFirst();
-        // The page may have been open for a long time, and the limit is a promise.
-        var current = services.assignments().mine().stream()
-                .filter(one -> one.id().equals(given.id()))
-                .findFirst()
-                .orElse(given);
-        var facts = new UnorderedList();
-        ExamBriefing.of(current, lab, services.clock().instant()).forEach(fact -> facts.add(new ListItem(fact)));
-        if (is(Assignment::isPartOfFinalExam)) {
-            facts.add(new ListItem(
-                    "This is one part of the final exam. What it closes stays closed until you submit the last part."));
-        }
-        facts.add(new ListItem("You have " + state.left() + "."));
-        new Question("Start the exam “" + given.title() + "”?", facts, "Cancel", "Start exam", this::start).open();
-    }
-
-    private void start() {
-        switch (services.assignments().start(given.id())) {
-            case StartResult.At at -> Desk.go("/bench/" + at.attempt());
-            case StartResult.NotYet(var opens) ->
-                told.refuse("This assignment is not open yet.", "It opens " + times.words(opens, now) + ".");
-            case StartResult.Closed(var since) ->
-                told.refuse("This assignment is closed.", "It closed " + times.words(since, now) + ".");
-            case StartResult.Unavailable(var why) -> told.refuse("This assignment is not available.", why);
-            case StartResult.NoneLeft(int most) ->
-                told.refuse(
-                        "You have no attempts left.", "The limit is " + Plural.of(most, "attempt", "attempts") + ".");
-            case StartResult.OurFault(var why) ->
-                told.note(
-                        "The lab cannot be opened because of an internal error. This does not affect your grade.", why);
-        }
     }
 
     /// Returns the attempt that the shown grade comes from, or else the last one that was submitted.
     private Optional<ReportCard.SubmittedAttempt> shownSubmission() {
-        return entry.stream()
-                .flatMap(one -> one.submissions().stream())
+        return submissions().stream()
+                .filter(_ -> given.parts().isEmpty())
                 .reduce((earlier, later) -> earlier.counts() ? earlier : later);
+    }
+
+    private List<ReportCard.SubmittedAttempt> submissions() {
+        return entry.map(ReportCard.Entry::submissions).orElse(List.of());
     }
 }

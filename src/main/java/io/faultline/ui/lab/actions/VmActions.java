@@ -207,7 +207,10 @@ final class VmActions {
             Action begin = obstacle.isEmpty() && !unless.isEmpty()
                     ? new Action.Wizard(
                             "Start Role…", StartRoleWizard.command(vm), now -> StartRoleWizard.of(now, vm.id()), "")
-                    : new Plain(words, new StartVm(vm.id()), obstacle);
+                    : runningReplica(state, vm)
+                            .<Action>map(replica ->
+                                    new Risky(words, new StartVm(vm.id()), obstacle, splitBrain(vm, replica)))
+                            .orElseGet(() -> new Plain(words, new StartVm(vm.id()), obstacle));
             return vm.state() == VmState.SAVED
                     ? List.of(
                             begin,
@@ -243,6 +246,23 @@ final class VmActions {
 
     private static String lost(FabricState state, Vm vm) {
         return state.host(vm.owner()).isRunning() ? "" : vm.owner() + " is not responding";
+    }
+
+    private static Optional<Vm> runningReplica(FabricState state, Vm primary) {
+        return state.replicas()
+                .from(primary.id())
+                .map(replication -> state.vm(replication.replica()))
+                .filter(Vm::isRunning);
+    }
+
+    private static Warning splitBrain(Vm primary, Vm replica) {
+        String name = primary.id().title();
+        return new Warning(
+                "Start " + name + " beside its running replica?",
+                name + " has failed over and runs on " + replica.owner() + ". If you start it on " + primary.owner()
+                        + " too, both copies accept changes, and those of one copy will be lost (split-brain).",
+                "Start " + name,
+                "Cancel");
     }
 
     private static Warning shutDown(Vm vm) {

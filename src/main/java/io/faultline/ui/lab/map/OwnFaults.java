@@ -4,6 +4,7 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.event.Event;
 import io.faultline.fabric.event.HostEvent;
 import io.faultline.fabric.host.Host;
+import io.faultline.fabric.host.HostPower;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Recorded;
@@ -45,6 +46,9 @@ final class OwnFaults {
     StateView of(Host host) {
         StateView belief = States.belief(host);
         StateView actual = States.truth(host);
+        if (host.power() == HostPower.STARTING && belief.mark() == Mark.DOWN) {
+            return StateView.of(Mark.BOOTING, "Starting, seen as " + belief.word());
+        }
         return hosts.contains(host.id()) && actual != null && actual.cut() && !belief.cut()
                 ? StateView.cut(actual.mark(), actual.word() + ", seen as " + belief.word())
                 : belief;

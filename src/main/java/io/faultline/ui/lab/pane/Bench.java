@@ -48,6 +48,11 @@ public interface Bench {
     /// Lets the lab go on without a task.
     default void skip(String check) {}
 
+    /// Returns whether an instructor has excluded a check from the grade.
+    default boolean isExcluded(String check) {
+        return false;
+    }
+
     /// Passes a check that an upgrade has made impossible.
     void pass(String check);
 

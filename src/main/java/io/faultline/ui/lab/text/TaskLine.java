@@ -50,6 +50,7 @@ final class TaskLine extends ListItem {
     private final Div passes = new Div();
     private final Paragraph notAsked =
             new Paragraph("This question is about a task that you skipped. It appears once you have done that task.");
+    private final Paragraph excluded = new Paragraph();
     private final TaskDiagnosis diagnosis = new TaskDiagnosis();
     private final List<QuestionCard> questions = new ArrayList<>();
     private final SkipControl skip;
@@ -100,7 +101,9 @@ final class TaskLine extends ListItem {
         passes.addClassNames("told", "ours");
         passes.setVisible(false);
         notAsked.setVisible(false);
-        body.add(notAsked, diagnosis, passage, passes, skip);
+        excluded.addClassNames("told", "ours");
+        excluded.setVisible(false);
+        body.add(excluded, notAsked, diagnosis, passage, passes, skip);
         add(head, body);
         setVisible(false);
     }
@@ -174,6 +177,15 @@ final class TaskLine extends ListItem {
         }
     }
 
+    private void showExclusion() {
+        long count = task.checks().stream().filter(bench::isExcluded).count();
+        excluded.setVisible(count > 0);
+        if (count > 0) {
+            excluded.setText("Not graded: your instructor has excluded " + (count < checks.size() ? "a part of " : "")
+                    + "this task.");
+        }
+    }
+
     void show(LearnerView view, Display wanted) {
         if (wanted == Display.HIDDEN) {
             return; // a task that was shown once is never hidden again
@@ -194,6 +206,7 @@ final class TaskLine extends ListItem {
             passage.hide();
             return;
         }
+        showExclusion();
         boolean unasked = state.awaitsSkippedTask() && !bench.isReadOnly();
         notAsked.setVisible(unasked);
         if (!unasked && !state.hasLapsed()) {

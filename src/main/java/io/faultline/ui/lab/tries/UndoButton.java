@@ -2,9 +2,12 @@ package io.faultline.ui.lab.tries;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.notification.Notification;
+import io.faultline.grading.task.TaskList;
 import io.faultline.lab.Lab;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
+import io.faultline.units.Plural;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
@@ -43,6 +46,15 @@ public final class UndoButton extends NativeButton implements Pane {
         if (!working && attempt.canUndo()) {
             setWorking(true);
             RetryDialogs.follow(UI.getCurrent(), workbench.undo(attempt.id(), target), open, () -> setWorking(false));
+        }
+    }
+
+    /// Says how many finished tasks an undo has opened again, if any.
+    public static void report(TaskList.Count before, TaskList.Count after) {
+        int reopened = before.finished() - after.finished();
+        if (reopened > 0) {
+            Notification.show("Undo took back "
+                    + Plural.of(reopened, before.ofSteps() ? "finished step" : "finished task") + ".");
         }
     }
 

@@ -49,7 +49,6 @@ public final class ManualSections {
             topic("instructor#results", "/teach/*/results", "/teach/*/assignments/*/results"),
             topic("instructor#assign-a-lab", "/give", "/teach/*/assignments", "/teach/*/assignments/new"),
             topic("instructor#gradebook", "/teach/*/grades"),
-            topic("exams#the-final-exam", "/teach/*/assignments/final-exam"),
             topic("assignments#the-assignment-page", "/teach/*/assignments/**"),
             topic("instructor#grade-and-release", "/teach/*/marking/**"),
             topic("grading#regrade", "/teach/*/regrade/*"),

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /// The link that leads on from a result.
 public record NextStep(String label, String path) {
 
+    /// Follows a part of a final exam that is not the last.
+    public static final NextStep NEXT_PART = new NextStep("Continue the final exam", "/");
+
     /// Returns the link to another lab of the catalog.
     public static NextStep toLab(LearningPath.Item item) {
         return new NextStep("Next lab: " + item.title(), "/?lab=" + item.lab().id());

@@ -31,6 +31,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,10 +120,10 @@ class AssignmentFormTest {
         for (int bits = 0; bits < 16; bits++) {
             var exam =
                     new ExamSettings(Optional.of(45), (bits & 1) > 0, (bits & 2) > 0, (bits & 4) > 0, (bits & 8) > 0);
-            var form = new AssignmentForm(context(), stored, exam);
-            assertThat(form.settings()).isEqualTo(new AssignmentSettings(terms, BigDecimal.ONE, dates, exam));
+            var form = new AssignmentForm(context(), stored, exam, Map.of());
+            assertThat(form.settings()).isEqualTo(new AssignmentSettings(terms, BigDecimal.ONE, dates, exam, Map.of()));
         }
-        var closed = new AssignmentForm(context(), stored, ExamSettings.defaults(Mode.EXAM));
+        var closed = new AssignmentForm(context(), stored, ExamSettings.defaults(Mode.EXAM), Map.of());
         List<MomentField> fields = Screens.all(closed, MomentField.class);
         for (int i = 0; i < fields.size(); i++) {
             fields.get(i).setValue(LocalDateTime.of(2027, 1, 1 + i, 0, 0));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 class BookGridTest {
-    private final BookGrid grid = new BookGrid(_ -> {});
+    private final BookGrid grid = new BookGrid(List.of(), _ -> {});
 
     @Test
     void anOpenScoreSheetReplacesTheDetailColumns() {
@@ -47,7 +47,9 @@ class BookGridTest {
                 false,
                 false,
                 Optional.empty(),
-                false);
+                false,
+                Optional.empty(),
+                List.of());
         grid.show(List.of(new LearnerTableRow(grade.row().learner(), line, Optional.empty(), Optional.empty(), false)));
     }
 

@@ -114,7 +114,9 @@ class AssignmentAgendaTest {
                 List.of(tried),
                 false,
                 ClassState.OPEN,
-                ExamConditions.NONE));
+                ExamConditions.NONE,
+                tried.length,
+                List.of()));
     }
 
     private static MyAttempt attempt(Optional<Instant> submitted) {

@@ -133,7 +133,9 @@ class MineStateTest {
                 List.of(tried),
                 false,
                 ClassState.OPEN,
-                ExamConditions.NONE);
+                ExamConditions.NONE,
+                tried.length,
+                List.of());
     }
 
     private static LocalTimes times() {

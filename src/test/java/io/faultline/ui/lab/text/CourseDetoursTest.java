@@ -71,6 +71,17 @@ class CourseDetoursTest {
         }
     }
 
+    @Test
+    void aHostThatBootsIsNotDrawnAsDown() {
+        try (var page = new GuidedPage(PATCHING, 1)) {
+            page.run("Invoke-Fault -PowerLoss HV04");
+            page.run("Start-Sleep 300");
+            page.run("Repair-Fault -PowerLoss HV04");
+
+            assertThat(stateOfHv04(Glance.after(null, page.latest()))).isEqualTo("Starting, seen as Down");
+        }
+    }
+
     private static String stateOfHv04(Glance glance) {
         return Objects.requireNonNull(
                         MapViews.of(glance, LocalTime.NOON).hosts().get("HV04"))
