@@ -9,6 +9,7 @@ import io.faultline.course.grades.FinalExamResult.Outcome;
 import io.faultline.course.grades.FinalExamScoring;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.LearnerGrade;
+import io.faultline.course.results.FinalExamGrades;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.ReleasedExamResultTable;
 import java.util.List;

@@ -14,6 +14,8 @@ import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeCell.Status;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.course.grades.LearnerGrade;
+import io.faultline.course.results.FinalExamGrades;
+import io.faultline.course.results.LabGrades;
 import io.faultline.course.store.AssignmentTables;
 import io.faultline.course.store.AwardTable;
 import io.faultline.course.store.ReleasedExamResultTable;

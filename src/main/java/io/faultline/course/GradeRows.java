@@ -47,26 +47,6 @@ final class GradeRows {
 
     static GradeRow row(
             Assignment assignment, Member member, List<AttemptGrade> grades, Optional<GradeOverride> award) {
-        return row(assignment, member, grades, grades, award);
-    }
-
-    /// @param candidates those of the attempts that the grade can come from
-    static GradeRow row(
-            Assignment assignment,
-            Member member,
-            List<AttemptGrade> grades,
-            List<AttemptGrade> candidates,
-            Optional<GradeOverride> award) {
-        var counting = candidates.stream()
-                .filter(AttemptGrade::counts)
-                .reduce((one, other) -> other.sheet().isWorthMoreThan(one.sheet()) ? other : one);
-        return new GradeRow(
-                member,
-                grades.size(),
-                counting,
-                grades.isEmpty() ? Optional.empty() : Optional.of(grades.getLast()),
-                award,
-                assignment.lab().possible(),
-                assignment.isReleased());
+        return GradeRow.of(assignment, member, grades, grades, award);
     }
 }

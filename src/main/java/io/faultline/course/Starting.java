@@ -13,6 +13,7 @@ import io.faultline.course.assignments.MyAttempt;
 import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.course.exams.CustomerSeeds;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.exams.ExamSchedule;
 import io.faultline.course.exams.ExamSchedules;

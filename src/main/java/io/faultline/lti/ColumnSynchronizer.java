@@ -4,6 +4,8 @@ import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.lti.LineItems.LineItem;
+import io.faultline.lti.grades.ColumnMaxima;
+import io.faultline.lti.grades.ListedColumns;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -59,7 +61,7 @@ final class ColumnSynchronizer {
         if (!link.weighted() || courseClass.isEmpty()) {
             return;
         }
-        ColumnMaxima maxima = ColumnMaxima.of(link, classes.assignmentsWithPartsOf(link.classId()));
+        ColumnMaxima maxima = ColumnMaxima.of(link.weighted(), classes.assignmentsWithPartsOf(link.classId()));
         if (!links.setColumnRevision(link.id(), revision(courseClass.get(), link, maxima))) {
             return;
         }

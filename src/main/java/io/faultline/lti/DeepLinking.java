@@ -9,6 +9,7 @@ import io.faultline.course.assignments.AssignmentId;
 import io.faultline.course.classes.ClassAccess;
 import io.faultline.course.classes.ClassPermission;
 import io.faultline.course.classes.CourseClass;
+import io.faultline.lti.grades.ColumnMaxima;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,7 +151,7 @@ public final class DeepLinking {
     /// Moodle's activity form takes only whole numbers up to 100, so a column that Faultline may change gets its exact
     /// maximum later.
     private Optional<BigDecimal> firstMaximum(CourseLink link, Assignment assignment) {
-        return ColumnMaxima.of(link, classes.assignmentsWithPartsOf(link.classId()))
+        return ColumnMaxima.of(link.weighted(), classes.assignmentsWithPartsOf(link.classId()))
                 .of(assignment.id())
                 .map(maximum ->
                         link.weighted() && link.course().allowsChangingColumns() ? BigDecimal.valueOf(100) : maximum);

@@ -28,6 +28,8 @@ final class PlatformClient {
 
     private static final Duration MAX_PAGING_TIME = Duration.ofMinutes(2);
 
+    static final Service SCORES = new Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
+
     /// One link of a `Link` header (RFC 8288): its target and its parameters.
     private static final Pattern LINK = Pattern.compile("<([^<>]*+)>([^<]*+)");
 

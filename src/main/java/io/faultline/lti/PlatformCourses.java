@@ -19,6 +19,9 @@ import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.classes.ClassId;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.classes.Member;
+import io.faultline.lti.grades.ScoreState;
+import io.faultline.lti.grades.ScoreValue;
+import io.faultline.lti.grades.WeightSwitch;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -176,7 +179,8 @@ public class PlatformCourses {
 
     private WeightSwitch previewSwitch(CourseLink link, List<Member> members, Set<PersonId> fromPlatform) {
         return WeightSwitch.of(
-                link,
+                link.sendsZeros(),
+                link.course().allowsReadingResults(),
                 classes.assignmentsWithPartsOf(link.classId()),
                 grades.findByClass(link.classId()),
                 members.stream()

@@ -1,5 +1,7 @@
 package io.faultline.lti;
 
+import io.faultline.lti.grades.ScoreState;
+import io.faultline.lti.grades.WeightSwitch;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

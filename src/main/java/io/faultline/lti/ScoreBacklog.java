@@ -1,6 +1,7 @@
 package io.faultline.lti;
 
 import io.faultline.coordination.StoredQueue;
+import io.faultline.lti.grades.ScoreState;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -5,6 +5,9 @@ import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.lti.PlatformException.Kind;
+import io.faultline.lti.grades.ColumnMaxima;
+import io.faultline.lti.grades.QueuedScore;
+import io.faultline.lti.grades.ScoreMessage;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -145,7 +148,7 @@ final class ScorePublisher {
     private void discoverColumn(Platform platform, CourseLink link, AssignmentId id) {
         try {
             List<Assignment> all = classes.assignmentsWithPartsOf(link.classId());
-            ColumnMaxima.of(link, all)
+            ColumnMaxima.of(link.weighted(), all)
                     .of(id)
                     .ifPresent(maximum -> all.stream()
                             .filter(assignment -> assignment.id().equals(id))
@@ -212,7 +215,7 @@ final class ScorePublisher {
         try {
             client.post(
                     platform,
-                    ScoreMessage.SERVICE,
+                    PlatformClient.SCORES,
                     url,
                     ScoreMessage.of(score, score.value(), timestamp, score.isNewSubmission()),
                     precondition);
@@ -222,7 +225,7 @@ final class ScorePublisher {
             }
             client.post(
                     platform,
-                    ScoreMessage.SERVICE,
+                    PlatformClient.SCORES,
                     url,
                     ScoreMessage.of(score, score.value(), timestamp, false),
                     precondition);

@@ -4,6 +4,10 @@ import io.faultline.account.person.PersonId;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.administration.ExternalClasses;
 import io.faultline.course.assignments.AssignmentId;
+import io.faultline.lti.grades.ColumnMaxima;
+import io.faultline.lti.grades.QueuedScore;
+import io.faultline.lti.grades.ScoreState;
+import io.faultline.lti.grades.ScoreValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -65,7 +69,7 @@ final class ScoreReconciler {
                 .forEach((subject, learner) -> subjects.computeIfAbsent(learner, _ -> new ArrayList<>())
                         .add(subject));
         var released = new LinkedHashMap<Key, ReleasedGrades.Grade>();
-        ColumnMaxima maxima = ColumnMaxima.of(link, classes.assignmentsWithPartsOf(link.classId()));
+        ColumnMaxima maxima = ColumnMaxima.of(link.weighted(), classes.assignmentsWithPartsOf(link.classId()));
         for (ReleasedGrades.Grade grade : maxima.select(grades.findByClass(link.classId()))) {
             subjects.getOrDefault(grade.learner(), List.of())
                     .forEach(subject -> released.put(new Key(grade.assignment().id(), subject), grade));

@@ -2,6 +2,10 @@ package io.faultline.lti;
 
 import io.faultline.course.assignments.AssignmentId;
 import io.faultline.lti.LineItems.LineItem;
+import io.faultline.lti.grades.ListedColumns;
+import io.faultline.lti.grades.QueuedScore;
+import io.faultline.lti.grades.ScoreMessage;
+import io.faultline.lti.grades.ScoreValue;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
@@ -122,7 +126,7 @@ final class UnusedColumns {
         try {
             client.post(
                     platform,
-                    ScoreMessage.SERVICE,
+                    PlatformClient.SCORES,
                     PlatformUrls.appendPath(item.url(), "scores"),
                     ScoreMessage.of(score, none, score.nextTimestamp(clock.instant()), false),
                     () -> {});

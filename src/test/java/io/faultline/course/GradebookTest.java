@@ -249,7 +249,10 @@ class GradebookTest {
         assertThat(new String(export.content(), StandardCharsets.UTF_8)
                         .substring(1)
                         .lines())
-                .containsExactly("ID number,Username,Email address,Name,A draft", "\"\",,zoe@example.org,Zoë,100.00");
+                .containsExactly("ID number,Username,Email address,Name,Total", "\"\",,zoe@example.org,Zoë,");
+        assertThat(export.incomplete())
+                .as("the total is empty, because a grade is pending")
+                .isOne();
         assertThat(export.leftOut())
                 .extracting(member -> member.person().name())
                 .containsExactly("Adam");

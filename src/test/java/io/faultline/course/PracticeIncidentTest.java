@@ -84,7 +84,9 @@ class PracticeIncidentTest {
         room.bench.handIn(attempt.id());
 
         assertThat(school.grade(incident).standing().penalty())
-                .isEqualTo(10 * hints + 20 * wrongGuesses + (outage ? 20 : 0));
+                .isEqualTo(10 * hints
+                        + 20 * wrongGuesses
+                        + (outage ? 15 * state.vms().size() : 0));
         assertThat(room.get(Incidents.class).find(attempt.id()).orElseThrow().status())
                 .isEqualTo(
                         outage

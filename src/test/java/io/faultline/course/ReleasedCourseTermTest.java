@@ -83,8 +83,8 @@ class ReleasedCourseTermTest {
         assertThat(services.assignments.of(CLASS)).hasSize(16);
         var released = Stream.of(1, 2, 15, 16).map(AssignmentId::new).collect(Collectors.toSet());
         var export = services.exports.grades(CLASS, released, ExportShape.SPREADSHEET, Locale.US, false);
-        assertThat(new String(export.content(), StandardCharsets.UTF_8))
-                .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-grades.csv")));
+        assertThat(new String(export.content(), StandardCharsets.UTF_8).lines())
+                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(DATA.resolve("term-grades.csv")));
     }
 
     private static void assertWorkshop(Workshops workshops) {

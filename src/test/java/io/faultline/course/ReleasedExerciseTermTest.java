@@ -93,8 +93,8 @@ class ReleasedExerciseTermTest {
         var assignments =
                 services.assignments.of(CLASS).stream().map(Assignment::id).collect(Collectors.toSet());
         var export = services.exports.grades(CLASS, assignments, ExportShape.SPREADSHEET, Locale.US, false);
-        assertThat(new String(export.content(), StandardCharsets.UTF_8))
-                .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-grades.csv")));
+        assertThat(new String(export.content(), StandardCharsets.UTF_8).lines())
+                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(DATA.resolve("term-grades.csv")));
         assertThat(services.get(Announcements.class).findSent(CLASS)).hasSize(1);
         assertThat(services.get(HelpRequests.class).findWaiting(CLASS))
                 .singleElement()

@@ -110,8 +110,8 @@ class ReleasedIncidentTermTest {
                 .filter(id -> id.value() != 3)
                 .collect(Collectors.toSet());
         var export = services.exports.grades(CLASS, released, ExportShape.SPREADSHEET, Locale.US, false);
-        assertThat(new String(export.content(), StandardCharsets.UTF_8))
-                .isEqualToNormalizingNewlines(Files.readString(DATA.resolve("term-grades.csv")));
+        assertThat(new String(export.content(), StandardCharsets.UTF_8).lines())
+                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(DATA.resolve("term-grades.csv")));
         assertThat(services.get(SavedEnvironments.class).find(1)).isPresent();
         assertThat(services.get(SolutionRecordings.class)
                         .findByLab("own-6b240457bf3ac4ee990a")

@@ -22,6 +22,7 @@ import io.faultline.course.grades.CheckResult;
 import io.faultline.course.grades.GradeMatrix;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.Mode;
+import io.faultline.lti.grades.WeightSwitch;
 import io.faultline.testing.TestLtiGradebook;
 import io.faultline.testing.TestLtiPlatform;
 import io.faultline.workbench.model.AttemptId;

@@ -14,6 +14,7 @@ import io.faultline.course.marks.GradeOverride;
 import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.lti.grades.QueuedScore;
 import io.faultline.testing.Interleaving;
 import io.faultline.testing.TestLtiPlatform;
 import io.faultline.testing.TestLtiServices;

@@ -5,6 +5,7 @@ import io.faultline.course.CourseRoom;
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.grades.GradeCell;
+import io.faultline.lti.grades.ScoreValue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

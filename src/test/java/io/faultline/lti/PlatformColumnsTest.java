@@ -8,6 +8,7 @@ import io.faultline.course.administration.Undo;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Verdict;
+import io.faultline.lti.grades.ScoreState;
 import io.faultline.testing.TestLtiGradebook;
 import io.faultline.testing.TestLtiServices;
 import java.math.BigDecimal;

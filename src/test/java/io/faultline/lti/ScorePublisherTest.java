@@ -15,6 +15,8 @@ import io.faultline.course.audit.AuditSubject;
 import io.faultline.course.grades.CheckResult;
 import io.faultline.grading.Verdict;
 import io.faultline.lab.reader.LabLibrary;
+import io.faultline.lti.grades.QueuedScore;
+import io.faultline.lti.grades.ScoreState;
 import io.faultline.testing.TestLtiPlatform;
 import java.util.List;
 import java.util.Optional;

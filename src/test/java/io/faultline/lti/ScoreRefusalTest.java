@@ -3,6 +3,7 @@ package io.faultline.lti;
 import static io.faultline.testing.TestLtiServices.respond;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.lti.grades.ScoreState;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -1,8 +1,10 @@
 package io.faultline.course.grades;
 
+import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.Member;
 import io.faultline.course.marks.GradeOverride;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 
 /// A learner's line in the gradebook of an assignment.
@@ -20,6 +22,28 @@ public record GradeRow(
         Optional<GradeOverride> award,
         int possible,
         boolean released) {
+
+    /// Returns the line of a learner, whose best attempt counts.
+    ///
+    /// @param candidates those of the attempts that the grade can come from
+    public static GradeRow of(
+            Assignment assignment,
+            Member member,
+            List<AttemptGrade> grades,
+            List<AttemptGrade> candidates,
+            Optional<GradeOverride> award) {
+        var counting = candidates.stream()
+                .filter(AttemptGrade::counts)
+                .reduce((one, other) -> other.sheet().isWorthMoreThan(one.sheet()) ? other : one);
+        return new GradeRow(
+                member,
+                grades.size(),
+                counting,
+                grades.isEmpty() ? Optional.empty() : Optional.of(grades.getLast()),
+                award,
+                assignment.lab().possible(),
+                assignment.isReleased());
+    }
 
     /// What counts, on the scale of the assignment; empty where there is no grade yet.
     public Optional<BigDecimal> points() {

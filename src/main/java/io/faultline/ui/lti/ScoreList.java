@@ -12,7 +12,7 @@ import io.faultline.course.classes.ClassId;
 import io.faultline.lti.LtiException;
 import io.faultline.lti.PlatformCourses;
 import io.faultline.lti.PlatformStatus;
-import io.faultline.lti.ScoreState;
+import io.faultline.lti.grades.ScoreState;
 import io.faultline.ui.course.Count;
 import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;

@@ -77,9 +77,9 @@ class GradeCsvTest {
         assertThat(export.leftOut()).containsExactly(EVE);
         assertThat(csv(export).split("\r\n"))
                 .containsExactly(
-                        "ID number,Username,Email address,Name,\"Patch a host, live\",Pull the plug (2)",
-                        "s-1,zoe,zoe@example.org,Zoë Ek,87.50,0.00",
-                        "\"\",,adam@example.org,Adam,,");
+                        "ID number,Username,Email address,Name,Total",
+                        "s-1,zoe,zoe@example.org,Zoë Ek,43.75",
+                        "\"\",,adam@example.org,Adam,0.00");
         assertThat(write("", table, ExportShape.MOODLE_BY_USERNAME, Locale.ENGLISH)
                         .leftOut())
                 .containsExactly(ADAM);
@@ -97,7 +97,7 @@ class GradeCsvTest {
                 GradeMatrix.Column.of(
                         List.of(PATCH, assignment(3, PATCH.title(), ""), assignment(4, PATCH.title() + " [2]", ""))),
                 List.of());
-        assertThat(csv(write("", twice, ExportShape.MOODLE_BY_EMAIL, Locale.ENGLISH)))
+        assertThat(csv(write("", twice, ExportShape.SPREADSHEET, Locale.ENGLISH)))
                 .contains("\"Patch a host, live [2]\",\"Patch a host, live [2] [2]\"");
     }
 

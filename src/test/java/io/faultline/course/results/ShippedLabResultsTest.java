@@ -143,7 +143,8 @@ class ShippedLabResultsTest {
 
     @Test
     void noTwoRowsOfAScoreSheetHaveTheSameName() {
-        for (Lab lab : labs.offered()) {
+        for (String id : labs.offered()) {
+            Lab lab = labs.lab(id);
             Lab drawn = lab.filled(lab.variant(1));
             for (Step step : drawn.steps()) {
                 assertThat(drawn.checksOf(step))

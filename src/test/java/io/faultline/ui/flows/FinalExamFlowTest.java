@@ -60,7 +60,7 @@ class FinalExamFlowTest extends InstructorFlow {
                 .doesNotContain("Done", "steps complete", "Next lab"));
         assertThat(learner.open("/advisor").text()).contains("last part").doesNotContain("Continue “");
         learner.await(() -> assertThat(learner.open("/grades").text())
-                .contains("In progress, not released", "Build, submitted")
+                .contains("In progress, not released", "receipt")
                 .doesNotContain("Not tested"));
 
         String page = classPath() + "/assignments/" + exam.id().value();

@@ -31,4 +31,17 @@ class ViolatedConstraintFlowTest extends BrowserlessFlow {
         learner.press("Undo");
         learner.await(() -> assertThat(learner.texts(MESSAGE)).isEmpty());
     }
+
+    @Test
+    void undoSaysHowManyFinishedTasksItTookBack() {
+        SimulatedBrowser learner =
+                newLearner("Una Undo").open("/?lab=migrate-between-processor-generations&mode=guided");
+        learner.await(() -> assertThat(learner.texts(".task")).isNotEmpty());
+        learner.enterCommand("Move-ClusterVirtualMachineRole -Name APP01 -Node HV03 -MigrationType Live -Cluster CLU1");
+        learner.await(() -> assertThat(learner.text()).contains("What happens when you live migrate it"));
+
+        learner.press("Undo");
+
+        learner.await(() -> assertThat(learner.text()).contains("Undo took back 1 finished task."));
+    }
 }

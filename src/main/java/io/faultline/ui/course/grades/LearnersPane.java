@@ -17,6 +17,7 @@ import io.faultline.lab.Mode;
 import io.faultline.ui.course.Deed;
 import io.faultline.ui.course.Desk;
 import io.faultline.ui.course.Figures;
+import io.faultline.ui.course.FinalExamPane;
 import io.faultline.ui.course.Said;
 import io.faultline.ui.course.UnplayableRevisionNotice;
 import java.util.List;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.blueprint.Blueprints;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.Incident;
+import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.command.ReplicationCommand.EnableReplication;
 import io.faultline.fabric.command.ReplicationCommand.StartFailover;
 import io.faultline.fabric.command.ReplicationCommand.SuspendReplication;
 import io.faultline.fabric.network.SiteLine;
+import io.faultline.fabric.vm.StopKind;
 import io.faultline.testing.Story;
 import io.faultline.testing.TwoPlaces;
 import io.faultline.ui.lab.words.Things;
@@ -58,6 +60,19 @@ class ReplicaActionsTest {
         assertThat(possible(story, replica.name())).contains("Failover…");
         story.when(new StartFailover(replica, null));
         assertThat(story.state().replicas().get(1).failover()).isNotNull();
+    }
+
+    @Test
+    void startingAFormerPrimaryAsksFirstOnlyWhileItsReplicaRuns() {
+        Story story = TwoPlaces.replicating(Duration.ofMinutes(5), 0).advance(Duration.ofMinutes(7));
+        story.when(new OperatorCommand.StopVm(story.vm("SQL01"), StopKind.TURN_OFF))
+                .when(new StartFailover(story.vm("SQL01@HV02"), null));
+        var runner = new ActionRunner(story);
+        assertThat(ActionRunner.find(runner.menu(Things.vm("SQL01")), "Start")).isInstanceOf(Action.Plain.class);
+
+        story.when(new OperatorCommand.StartVm(story.vm("SQL01@HV02"))).advance(Duration.ofMinutes(2));
+
+        assertThat(ActionRunner.find(runner.menu(Things.vm("SQL01")), "Start")).isInstanceOf(Action.Risky.class);
     }
 
     @Test

@@ -75,7 +75,8 @@ class CourseDetoursTest {
     void aHostThatBootsIsNotDrawnAsDown() {
         try (var page = new GuidedPage(PATCHING, 1)) {
             page.run("Invoke-Fault -PowerLoss HV04");
-            page.run("Start-Sleep 300");
+            page.waitForTask(false, () -> {});
+            page.update();
             page.run("Repair-Fault -PowerLoss HV04");
 
             assertThat(stateOfHv04(Glance.after(null, page.latest()))).isEqualTo("Starting, seen as Down");

@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Builds the body of a score request.
-final class ScoreMessage {
+public final class ScoreMessage {
 
     /// Canvas counts each score as one of the learner's attempts unless this extension says otherwise.
     private static final String CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission";
@@ -17,12 +17,10 @@ final class ScoreMessage {
                     "uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    static final PlatformClient.Service SERVICE =
-            new PlatformClient.Service(LtiNames.SCORE_SCOPE, "application/vnd.ims.lis.v1.score+json");
-
     private ScoreMessage() {}
 
-    static Map<String, Object> of(QueuedScore score, ScoreValue value, Instant timestamp, boolean newSubmission) {
+    public static Map<String, Object> of(
+            QueuedScore score, ScoreValue value, Instant timestamp, boolean newSubmission) {
         boolean graded = value.points().isPresent();
         boolean pending = value.kind() == ScoreValue.Kind.PENDING;
         var content = new LinkedHashMap<String, Object>();

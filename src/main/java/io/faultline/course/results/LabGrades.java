@@ -1,4 +1,4 @@
-package io.faultline.course;
+package io.faultline.course.results;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Everything that decides the grades in one assignment with a lab, as read at one instant.
 @NullMarked
-record LabGrades(
+public record LabGrades(
         CourseClass courseClass,
         Assignment assignment,
         Map<PersonId, List<AttemptGrade>> attempts,
@@ -31,14 +31,14 @@ record LabGrades(
         Instant now) {
 
     /// Returns a learner's grade in one sitting of a final exam. Any other assignment has only the first.
-    LearnerGrade of(Member member, int sitting) {
+    public LearnerGrade of(Member member, int sitting) {
         PersonId learner = member.person().id();
         List<AttemptGrade> all = attempts.getOrDefault(learner, List.of());
         List<AttemptGrade> own = all.stream()
                 .filter(grade -> grade.attempt().sitting() == sitting)
                 .toList();
         var allowance = Optional.ofNullable(allowances.get(learner));
-        GradeRow row = GradeRows.row(assignment, member, all, own, Optional.ofNullable(awards.get(learner)));
+        GradeRow row = GradeRow.of(assignment, member, all, own, Optional.ofNullable(awards.get(learner)));
         Optional<Instant> submittedAt = row.counting()
                 .flatMap(counted -> counted.standing()
                         .handedIn()

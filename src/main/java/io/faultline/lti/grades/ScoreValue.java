@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.grades.FinalExamResult;
@@ -13,10 +13,10 @@ import org.jspecify.annotations.NullMarked;
 /// @param points empty to clear the grade, and while it is pending
 /// @param outcome whether a final exam is passed, and otherwise empty
 @NullMarked
-record ScoreValue(Kind kind, Optional<BigDecimal> points, int possible, String outcome) {
+public record ScoreValue(Kind kind, Optional<BigDecimal> points, int possible, String outcome) {
 
     /// The names are stored.
-    enum Kind {
+    public enum Kind {
         GRADE,
         /// 0 points for work that was not done by its deadline.
         MISSING,
@@ -24,7 +24,7 @@ record ScoreValue(Kind kind, Optional<BigDecimal> points, int possible, String o
         PENDING
     }
 
-    static ScoreValue of(ReleasedGrades.Grade grade, boolean sendsZeros) {
+    public static ScoreValue of(ReleasedGrades.Grade grade, boolean sendsZeros) {
         GradeCell cell = grade.cell();
         int possible = grade.assignment().lab().possible();
         String outcome = cell.outcome()
@@ -42,21 +42,21 @@ record ScoreValue(Kind kind, Optional<BigDecimal> points, int possible, String o
         return new ScoreValue(Kind.GRADE, cell.points(), possible, outcome);
     }
 
-    static ScoreValue cleared(int possible) {
+    public static ScoreValue cleared(int possible) {
         return new ScoreValue(Kind.GRADE, Optional.empty(), possible, "");
     }
 
-    boolean clears() {
+    public boolean clears() {
         return kind == Kind.GRADE && points.isEmpty();
     }
 
     /// Returns the points as a part of the maximum, from 0 to 1.
-    Optional<BigDecimal> share() {
+    public Optional<BigDecimal> share() {
         return points.map(earned -> earned.divide(BigDecimal.valueOf(possible), 10, RoundingMode.HALF_UP));
     }
 
     /// Returns whether the platform would show something else. It shows missing work like any other 0.
-    boolean differsFrom(ScoreValue other) {
+    public boolean differsFrom(ScoreValue other) {
         return possible != other.possible
                 || !share().equals(other.share())
                 || (kind == Kind.PENDING) != (other.kind == Kind.PENDING)

@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 import java.util.List;
 import java.util.Optional;
@@ -7,27 +7,27 @@ import tools.jackson.databind.JsonNode;
 
 /// Reads a platform's list of grade columns.
 @NullMarked
-final class ListedColumns {
+public final class ListedColumns {
 
     private ListedColumns() {}
 
-    static Optional<JsonNode> find(List<JsonNode> listed, String url) {
+    public static Optional<JsonNode> find(List<JsonNode> listed, String url) {
         return listed.stream()
-                .filter(column -> isSame(PlatformJson.text(column.path("id")), url))
+                .filter(column -> isSame(column.path("id").asString(""), url))
                 .findFirst();
     }
 
-    static boolean hasActivity(JsonNode column) {
+    public static boolean hasActivity(JsonNode column) {
         return !column.path("resourceLinkId").asString("").isEmpty();
     }
 
     /// Returns whether the list shows that a column belongs to no activity, as those that Faultline creates.
-    static boolean isWithoutActivity(List<JsonNode> listed, String url) {
+    public static boolean isWithoutActivity(List<JsonNode> listed, String url) {
         return find(listed, url).filter(column -> !hasActivity(column)).isPresent();
     }
 
     /// A launch and the list may name one column under different host names.
-    static boolean isSame(String url, String other) {
+    public static boolean isSame(String url, String other) {
         return withoutHost(url).equals(withoutHost(other));
     }
 

@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 import io.faultline.course.ReleasedGrades;
 import io.faultline.course.assignments.Assignment;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.NullMarked;
 /// The maximum points of the grade columns of a course. Moodle and Canvas add up points by default, so a maximum in
 /// proportion to the weight gives them the total of the class.
 @NullMarked
-record ColumnMaxima(Map<AssignmentId, BigDecimal> used) {
+public record ColumnMaxima(Map<AssignmentId, BigDecimal> used) {
 
     /// Moodle stores a course's sum of points with five digits before the decimal point.
     private static final BigDecimal LARGEST_SUM = BigDecimal.valueOf(50_000);
 
-    /// Returns the maxima for a link.
+    /// Returns the maxima of a course that has the weights of its class, or of one that has not been switched yet.
     ///
     /// @param all the assignments of its class, with the parts of final exams
-    static ColumnMaxima of(CourseLink link, List<Assignment> all) {
-        return link.weighted() ? weighted(all) : unweighted(all);
+    public static ColumnMaxima of(boolean weighted, List<Assignment> all) {
+        return weighted ? weighted(all) : unweighted(all);
     }
 
     /// A weight of 1 is worth 100 points, or a tenth of that as often as the sum requires.
-    static ColumnMaxima weighted(List<Assignment> all) {
+    public static ColumnMaxima weighted(List<Assignment> all) {
         List<Assignment> counted = all.stream()
                 .filter(one -> !one.isPartOfFinalExam()
                         && one.weight().signum() > 0
@@ -46,7 +46,7 @@ record ColumnMaxima(Map<AssignmentId, BigDecimal> used) {
         return new ColumnMaxima(maxima);
     }
 
-    static ColumnMaxima unweighted(List<Assignment> all) {
+    public static ColumnMaxima unweighted(List<Assignment> all) {
         Map<AssignmentId, BigDecimal> maxima = new LinkedHashMap<>();
         all.stream()
                 .filter(one -> !one.isFinalExam() && one.lab().possible() > 0)
@@ -56,7 +56,7 @@ record ColumnMaxima(Map<AssignmentId, BigDecimal> used) {
     }
 
     /// Returns the maximum of an assignment; empty if it needs no column.
-    Optional<BigDecimal> of(AssignmentId id) {
+    public Optional<BigDecimal> of(AssignmentId id) {
         return Optional.ofNullable(used.get(id)).map(maximum -> {
             BigDecimal plain = maximum.stripTrailingZeros();
             return plain.scale() < 0 ? plain.setScale(0) : plain;
@@ -64,7 +64,7 @@ record ColumnMaxima(Map<AssignmentId, BigDecimal> used) {
     }
 
     /// Returns those of the grades, and of the grades of their parts, that have a column.
-    List<ReleasedGrades.Grade> select(List<ReleasedGrades.Grade> grades) {
+    public List<ReleasedGrades.Grade> select(List<ReleasedGrades.Grade> grades) {
         return grades.stream()
                 .flatMap(grade -> Stream.concat(Stream.of(grade), grade.parts().stream()))
                 .filter(grade -> used.containsKey(grade.assignment().id()))

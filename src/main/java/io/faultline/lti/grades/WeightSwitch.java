@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.ReleasedGrades;
@@ -39,10 +39,15 @@ public record WeightSwitch(List<Column> columns, long zeros, List<Difference> di
 
     /// Compares the two ways to send the grades.
     ///
+    /// @param sendsZeros whether the course gets zeros for missing work already
     /// @param all the assignments of the class, with the parts of final exams
     /// @param names those of the learners who have an account in the platform
-    static WeightSwitch of(
-            CourseLink link, List<Assignment> all, List<ReleasedGrades.Grade> grades, Map<PersonId, String> names) {
+    public static WeightSwitch of(
+            boolean sendsZeros,
+            boolean readsResults,
+            List<Assignment> all,
+            List<ReleasedGrades.Grade> grades,
+            Map<PersonId, String> names) {
         ColumnMaxima before = ColumnMaxima.unweighted(all);
         ColumnMaxima after = ColumnMaxima.weighted(all);
         List<Column> columns = all.stream()
@@ -53,14 +58,14 @@ public record WeightSwitch(List<Column> columns, long zeros, List<Difference> di
                 .filter(grade -> names.containsKey(grade.learner()))
                 .collect(Collectors.groupingBy(ReleasedGrades.Grade::learner));
         long zeros = byLearner.values().stream()
-                .filter(_ -> !link.sendsZeros() && link.course().allowsReadingResults())
+                .filter(_ -> !sendsZeros && readsResults)
                 .flatMap(own -> after.select(own).stream())
                 .filter(grade -> grade.cell().isMissing())
                 .count();
         List<Difference> differences = byLearner.entrySet().stream()
                 .map(own -> new Difference(
                         names.getOrDefault(own.getKey(), ""),
-                        sumOfPoints(before.select(own.getValue()), link.sendsZeros()),
+                        sumOfPoints(before.select(own.getValue()), sendsZeros),
                         total(own.getValue())))
                 .filter(difference -> !difference.platform().equals(difference.faultline()))
                 .sorted(Comparator.comparing(Difference::amount).reversed().thenComparing(Difference::learner))

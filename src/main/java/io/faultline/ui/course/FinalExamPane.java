@@ -1,4 +1,4 @@
-package io.faultline.ui.course.grades;
+package io.faultline.ui.course;
 
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -9,16 +9,14 @@ import io.faultline.account.person.Person;
 import io.faultline.course.classes.CourseClass;
 import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.GradeCell;
-import io.faultline.ui.course.Desk;
-import io.faultline.ui.course.FinalExamSummary;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// One learner's result in a final exam, with links to the score sheets of the parts.
 @NullMarked
-final class FinalExamPane extends Section {
+public final class FinalExamPane extends Section {
 
-    FinalExamPane(CourseClass courseClass, FinalExamResult result) {
+    public FinalExamPane(CourseClass courseClass, FinalExamResult result) {
         addClassName("sheet-pane");
         Person learner = result.learner().person();
         getElement().setAttribute("aria-label", "Result of " + learner.name());

@@ -1,4 +1,4 @@
-package io.faultline.course;
+package io.faultline.course.exams;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Assignment;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /// because the result of a build shows the reference design.
 @NullMarked
 @Component
-final class CustomerSeeds {
+public final class CustomerSeeds {
 
     private static final int CANDIDATES = 400;
 
@@ -36,7 +36,7 @@ final class CustomerSeeds {
     ///
     /// @param number of the attempt, counted from 1
     /// @param seeds the secret seed for each number
-    long choose(Assignment assignment, PersonId learner, int number, IntToLongFunction seeds) {
+    public long choose(Assignment assignment, PersonId learner, int number, IntToLongFunction seeds) {
         if (number == 1 || !assignment.lab().id().equals(FinalExamPlan.BUILD_ID)) {
             return seeds.applyAsLong(number);
         }

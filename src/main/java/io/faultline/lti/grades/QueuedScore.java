@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.AssignmentId;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param lastAttemptAt the timestamp of the last score that may have reached the platform
 /// @param submittedAt when the attempt that counts was submitted; empty for a grade without one
 /// @param reportedSubmittedAt the time of the latest submission that the grade column has been sent
-record QueuedScore(
+public record QueuedScore(
         long id,
         AssignmentId assignment,
         PersonId learner,
@@ -37,20 +37,20 @@ record QueuedScore(
 
     /// Returns whether the score may replace a grade that somebody entered in the platform. Only a new grade may: no
     /// zero for missing work, no clearing, and no repetition of a grade.
-    boolean overwrites() {
+    public boolean overwrites() {
         return value.kind() == ScoreValue.Kind.GRADE
                 && value.points().isPresent()
                 && !value.share().equals(sentShare);
     }
 
     /// Returns whether a result in the platform, as a part of its maximum, is the one that Faultline sent or sends.
-    boolean explains(BigDecimal result) {
+    public boolean explains(BigDecimal result) {
         return Stream.concat(sentShare.stream(), value.share().stream())
                 .anyMatch(share -> share.subtract(result).abs().compareTo(TOLERANCE) <= 0);
     }
 
     /// Moodle compares whole seconds, and answers 409 to a score that is not later than the one that it has.
-    Instant nextTimestamp(Instant now) {
+    public Instant nextTimestamp(Instant now) {
         Instant time = now.truncatedTo(ChronoUnit.MILLIS);
         return lastAttemptAt
                 .map(last -> last.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1))
@@ -59,16 +59,16 @@ record QueuedScore(
     }
 
     /// Returns whether the score reports a submission, and does not only set or correct a grade.
-    boolean isNewSubmission() {
+    public boolean isNewSubmission() {
         return submittedAt.filter(this::isUnreported).isPresent();
     }
 
-    boolean isUnreported(Instant submission) {
+    public boolean isUnreported(Instant submission) {
         return reportedSubmittedAt.map(submission::isAfter).orElse(true);
     }
 
     /// Returns the row as a claim leaves it.
-    QueuedScore claimed(Instant timestamp, Instant until) {
+    public QueuedScore claimed(Instant timestamp, Instant until) {
         return new QueuedScore(
                 id,
                 assignment,

@@ -1,4 +1,4 @@
-package io.faultline.lti;
+package io.faultline.lti.grades;
 
 /// How far a grade is on its way to the platform.
 ///

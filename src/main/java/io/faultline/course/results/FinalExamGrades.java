@@ -1,4 +1,4 @@
-package io.faultline.course;
+package io.faultline.course.results;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Assignment;
@@ -6,6 +6,7 @@ import io.faultline.course.classes.Member;
 import io.faultline.course.grades.FinalExamResult.Outcome;
 import io.faultline.course.grades.FinalExamScoring;
 import io.faultline.course.grades.GradeCell;
+import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.LearnerGrade;
 import io.faultline.course.store.ReleasedExamResultTable;
 import java.util.ArrayList;
@@ -20,14 +21,14 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param released the results that were released before the exam was migrated
 @NullMarked
-record FinalExamGrades(
+public record FinalExamGrades(
         Assignment exam,
         FinalExamScoring scoring,
         List<LabGrades> parts,
         Map<PersonId, ReleasedExamResultTable.Result> released) {
 
     /// Returns a learner's grade, which is that of their best sitting.
-    LearnerGrade of(Member member) {
+    public LearnerGrade of(Member member) {
         int started = parts.getFirst().schedule().currentSitting(member.person().id());
         List<List<LearnerGrade>> sittings = IntStream.rangeClosed(1, Math.max(1, started))
                 .mapToObj(number -> sitting(member, number))
@@ -44,14 +45,14 @@ record FinalExamGrades(
         }
         List<LearnerGrade> counted = sittings.get(best);
         return new LearnerGrade(
-                GradeRows.row(exam, member, List.of(), Optional.empty()),
+                GradeRow.of(exam, member, List.of(), List.of(), Optional.empty()),
                 cell,
                 counted.stream().flatMap(part -> part.submittedAt().stream()).max(Comparator.naturalOrder()),
                 counted);
     }
 
     /// Returns a learner's grade in each part of one sitting.
-    List<LearnerGrade> sitting(Member member, int number) {
+    public List<LearnerGrade> sitting(Member member, int number) {
         return parts.stream().map(part -> part.of(member, number)).toList();
     }
 }
