@@ -11,7 +11,6 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import io.faultline.ui.shell.progress.NextStep;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.OpenExam;
 import io.faultline.workbench.model.RestrictedException;
@@ -35,7 +34,7 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
         removeAll();
         List<OpenExam> exams = workbench.restrictions().openExams();
         boolean betweenParts = !exams.isEmpty() && exams.stream().allMatch(OpenExam::betweenParts);
-        var back = new Anchor("/", betweenParts ? NextStep.NEXT_PART.label() : "Go to labs and assignments");
+        var back = new Anchor("/", betweenParts ? "Continue the final exam" : "Go to labs and assignments");
         back.addClassNames("btn", "primary", "big");
         var reload =
                 new NativeButton("Check again", _ -> event.getUI().getPage().reload());
