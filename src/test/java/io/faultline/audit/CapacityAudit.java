@@ -238,7 +238,7 @@ record CapacityAudit(Customer customer, Design design, Findings.Scope scope) {
         var replicas = new Demand(
                 customer,
                 design.vmsWith(requirement ->
-                        Design.usesSecondSite(requirement) && Design.usesOneOf(requirement, "HYPER_V_REPLICA")));
+                        design.sendsToSecondSite(requirement) && Design.usesOneOf(requirement, "HYPER_V_REPLICA")));
         return new Demand(customer, design.vmsAtSecondSite()).disks()
                 + (replicas.count() == 0 ? 0 : replicas.sustainedWrites() * 3_600 * design.value("recoveryPoints", 0));
     }

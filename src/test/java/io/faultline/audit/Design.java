@@ -93,12 +93,30 @@ final class Design {
                 && !usesOneOf(requirement, "BACKUP", "AZURE_SITE_RECOVERY");
     }
 
+    /// A replica that covers a host failure is at the second site if the blueprint has all replicas there.
+    boolean sendsToSecondSite(JsonNode requirement) {
+        return usesSecondSite(requirement)
+                || (isAbout(requirement, "unplannedHostFailure")
+                        && usesOneOf(requirement, "HYPER_V_REPLICA")
+                        && usesSecondSite()
+                        && hasAllReplicasAtSecondSite());
+    }
+
+    private boolean hasAllReplicasAtSecondSite() {
+        long replicas = vms().filter(vm -> vm.has("replication")).count();
+        return replicas > 0
+                && replicas
+                        == replicasBySecondSiteHost().stream()
+                                .mapToLong(List::size)
+                                .sum();
+    }
+
     boolean usesSecondSite() {
         return requirements().anyMatch(Design::usesSecondSite);
     }
 
     Predicate<Vm> vmsAtSecondSite() {
-        return isStretched() ? _ -> true : vmsWith(Design::usesSecondSite);
+        return isStretched() ? _ -> true : vmsWith(this::sendsToSecondSite);
     }
 
     boolean isStretched() {

@@ -13,7 +13,7 @@ record LogSpaceAudit(Customer customer, Design design, Findings.Scope scope) {
             var replicated = new Demand(
                     customer,
                     design.vmsWith(
-                            link.senders().and(requirement -> Design.usesOneOf(requirement, link.technology()))));
+                            link.senders(design).and(requirement -> Design.usesOneOf(requirement, link.technology()))));
             if (replicated.disks() > 0 && replicated.sustainedWrites() > 0) {
                 design.known(link.key()).ifPresent(bits -> link(link, replicated, bits / 8));
             }

@@ -38,7 +38,7 @@ record PurchaseAudit(Customer customer, Design design, Findings.Scope scope) {
         Link.ALL.stream().filter(link -> design.isProposed(link.key())).forEach(this::link);
         processors();
         if (design.uses("AZURE_SITE_RECOVERY") && customer.knows("vmCount")) {
-            long vms = new Demand(customer, design.vmsWith(Link.ALL.getLast().senders())).count();
+            long vms = new Demand(customer, design.vmsWith(Link.ALL.getLast().senders(design))).count();
             long billed = design.bill()
                     .filter(line -> line.path("item").asString().contains("Site Recovery"))
                     .mapToLong(line -> line.path("quantity").asLong(0))
@@ -269,7 +269,7 @@ record PurchaseAudit(Customer customer, Design design, Findings.Scope scope) {
             return;
         }
         double candidate = slower.get(slower.size() - 2) / customer.growth();
-        double sustained = new Demand(customer, design.vmsWith(link.senders())).sustainedWrites();
+        double sustained = new Demand(customer, design.vmsWith(link.senders(design))).sustainedWrites();
         // The replica of a workload can also be its protection against a host failure, with a shorter RPO.
         double rpo = recovery.periodic(link).stream()
                 .flatMap(site -> design.requirements()

@@ -3,6 +3,7 @@ package io.faultline.audit;
 import io.faultline.audit.Design.Host;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
@@ -12,19 +13,23 @@ record RecoveryAudit(Customer customer, Design design, Findings.Scope scope) {
     private static final double MARGIN = 0.9;
 
     /// The replication to the second site or to Azure.
-    record Link(String key, Predicate<JsonNode> senders, String technology) {
+    record Link(String key, BiPredicate<Design, JsonNode> carries, String technology) {
         static final List<Link> ALL = List.of(
-                new Link("betweenSites", Design::usesSecondSite, "HYPER_V_REPLICA"),
+                new Link("betweenSites", Design::sendsToSecondSite, "HYPER_V_REPLICA"),
                 new Link(
                         "toAzure",
-                        requirement -> Design.usesOneOf(requirement, "AZURE_SITE_RECOVERY"),
+                        (_, requirement) -> Design.usesOneOf(requirement, "AZURE_SITE_RECOVERY"),
                         "AZURE_SITE_RECOVERY"));
+
+        Predicate<JsonNode> senders(Design design) {
+            return requirement -> carries.test(design, requirement);
+        }
     }
 
     void run() {
         design.requirements().forEach(this::targets);
         for (Link link : Link.ALL) {
-            if (design.requirements().anyMatch(link.senders())) {
+            if (design.requirements().anyMatch(link.senders(design))) {
                 design.known(link.key()).ifPresent(speed -> link(link, speed));
             }
         }
@@ -48,7 +53,7 @@ record RecoveryAudit(Customer customer, Design design, Findings.Scope scope) {
     }
 
     private void link(Link link, double speed) {
-        var demand = new Demand(customer, design.vmsWith(link.senders()));
+        var demand = new Demand(customer, design.vmsWith(link.senders(design)));
         if (demand.sustainedWrites() == 0) {
             return;
         }
@@ -85,9 +90,9 @@ record RecoveryAudit(Customer customer, Design design, Findings.Scope scope) {
 
     /// Returns the writes on a link, if they are fully known and all of them are replicated at one frequency.
     Optional<Replay> replay(Link link) {
-        var demand = new Demand(customer, design.vmsWith(link.senders()));
+        var demand = new Demand(customer, design.vmsWith(link.senders(design)));
         if (design.requirements()
-                                .filter(link.senders())
+                                .filter(link.senders(design))
                                 .map(requirement -> requirement.path("replicationFrequency"))
                                 .distinct()
                                 .count()

@@ -107,10 +107,17 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
             scope.atLeast(
                     "a subset needs no faster link",
                     requiredLink(base) * 1.02,
-                    base.value("replicationFrequency", 0) == fewer.value("replicationFrequency", 0)
-                            ? requiredLink(fewer)
-                            : 0);
+                    frequencies(base).equals(frequencies(fewer)) ? requiredLink(fewer) : 0);
         }
+    }
+
+    /// Returns the replication frequency of each group that is protected against a site failure.
+    private static Map<String, String> frequencies(Design design) {
+        return design.requirements()
+                .filter(requirement -> Design.isAbout(requirement, "siteDisaster"))
+                .collect(Collectors.toMap(
+                        requirement -> requirement.path("workload").asString("").replace("Other VMs", ""),
+                        requirement -> requirement.path("replicationFrequency").asString("")));
     }
 
     private void nameRemainingVms() {
@@ -231,7 +238,9 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
                     needsMemory(growing) == needsMemory(grown)
                             || sameHosts
                             || (needsMemory(growing) && grown.ordered(Design.PRIMARY, "Host") > added)
-                            || isNearlyFull(needsMemory(growing) ? grown : growing),
+                            || isNearlyFull(needsMemory(growing) ? grown : growing)
+                            // Without listed hosts, all VMs of the grown inventory are placed anew.
+                            || (!customer.source().listsHosts() && isOnlyFragmented(grown)),
                     growing.json.path("toGet").findValuesAsString("reason"),
                     grown.json.path("toGet").findValuesAsString("reason"));
         }
@@ -248,11 +257,32 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
     }
 
     private static boolean needsMemory(Design design) {
+        return memoryChecks(design).findAny().isPresent();
+    }
+
+    /// Returns whether memory is needed only because a VM fits on no host, although the total would suffice.
+    private static boolean isOnlyFragmented(Design design) {
+        return needsMemory(design)
+                && memoryChecks(design)
+                        .allMatch(check -> input(check, "VMs that fit on no host") > 0
+                                && input(check, "Memory required") <= input(check, "Memory available"));
+    }
+
+    private static Stream<JsonNode> memoryChecks(Design design) {
         return design.json
                 .path("toGet")
                 .valueStream()
                 .flatMap(change -> change.path("trace").valueStream())
-                .anyMatch(check -> check.path("rule").asString().startsWith("DME-"));
+                .filter(check -> check.path("rule").asString().startsWith("DME-"));
+    }
+
+    private static double input(JsonNode check, String name) {
+        return check.path("inputs")
+                .valueStream()
+                .map(JsonNode::asString)
+                .filter(input -> input.startsWith(name + ": "))
+                .mapToDouble(input -> Quantities.parse(input.substring(name.length())))
+                .sum();
     }
 
     private void stateDefaults() {

@@ -39,9 +39,13 @@ class DesignAuditTest {
         // group.
         // Customer 7310154 has surplus ESXi hosts beside an availability group. The cluster of 7310516 is
         // replaced on request, and that of 7310580 is kept, with totals as with an inventory.
+        // An exempt group of 8420076 has a replica for host failures. Exempting a VM of 8420195 changes one group's
+        // frequency. The grown inventory of 8420981 has enough memory in total, but not for its largest VMs.
         LongStream.concat(
                         LongStream.rangeClosed(1, customers),
-                        LongStream.of(275, 543, 20_474, 20_602, 30_139, 7_310_154, 7_310_516, 7_310_580))
+                        LongStream.of(
+                                275, 543, 20_474, 20_602, 30_139, 7_310_154, 7_310_516, 7_310_580, 8_420_076, 8_420_195,
+                                8_420_981))
                 .mapToObj(CustomerGenerator::draw)
                 .forEach(audit::check);
 
