@@ -9,10 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// For Moodle's "Import: CSV file". It gives every new grade item a maximum of 100, so the file has the weighted total
-/// as its only grade. Whoever imports maps one column to the user, so the headings are Moodle's own words. A row
-/// without
-/// the mapped value would be taken for the person before it or stop the whole import
+/// For Moodle's "Import: CSV file". It gives every new grade item a maximum of 100, so the file has the weighted
+/// total as its only grade. Whoever imports maps one column to the user, so the headings are Moodle's own words.
+/// A row without the mapped value would be taken for the person before it or stop the whole import
 /// (`grade/import/csv/classes/load_data.php`): such people are left out and named.
 final class MoodleCsv {
 
