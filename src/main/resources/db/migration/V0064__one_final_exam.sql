@@ -8,6 +8,9 @@ create index assignment_by_exam on assignment (exam_id);
 -- at each part counts.
 alter table assigned_attempt add column sitting integer default 1 not null;
 
+-- The last sitting that the override of a part applies to.
+alter table grade_award add column sitting integer default 1 not null;
+
 -- The sitting that a make-up has become. Its row is deleted when the last part starts.
 alter table exam_make_up add column sitting integer;
 

@@ -127,7 +127,8 @@ public class AttemptReports {
                 .filter(grade -> grade.attempt().id().equals(attempt.id()))
                 .findFirst();
         boolean whole = !own || assignment.isReleased();
-        var award = awards.of(assignment.id(), attempt.learner()).filter(_ -> whole);
+        var award =
+                awards.of(assignment.id(), attempt.learner(), attempt.sitting()).filter(_ -> whole);
         return new AttemptReport(
                 assignment,
                 stored.filter(AttemptGrade::isHandedIn)

@@ -61,7 +61,11 @@ public class Awards {
                 return new MarkResult.Refused(fault.get());
             }
             var before = awards.of(id, learner);
-            if (before.map(GradeOverride::version).orElse(0L) != given.version()) {
+            // A page that shows a later sitting of a final exam does not know the override of an earlier one.
+            boolean unseen = given.version() == 0
+                    && awards.of(id, learner, awards.findCurrentSitting(id, learner))
+                            .isEmpty();
+            if (!unseen && before.map(GradeOverride::version).orElse(0L) != given.version()) {
                 return new MarkResult.Conflict(before.map(Decision::of));
             }
             long version = audit.append(

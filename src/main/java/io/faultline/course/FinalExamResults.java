@@ -136,8 +136,8 @@ public class FinalExamResults {
                 grade.cell(),
                 grade.cell()
                         .points()
-                        .filter(points -> points.compareTo(FinalExamScoring.total(parts, own, 2)) < 0)
-                        .isPresent(),
+                        .flatMap(points -> Optional.of(FinalExamScoring.total(parts, own, 2))
+                                .filter(total -> total.compareTo(points) > 0)),
                 evidence.of(own.stream()
                         .flatMap(part -> part.row().counting().stream())
                         .toList()),

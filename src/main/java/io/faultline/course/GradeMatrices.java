@@ -125,6 +125,7 @@ final class GradeMatrices {
                         .map(basis -> manual ? basis : basis.withoutPeople())
                         .toList()),
                 manual ? awards.of(assignment.id()) : Map.of(),
+                assignment.isPartOfFinalExam() ? awards.findLastSittings(assignment.id()) : Map.of(),
                 assignments.allowances(assignment.id()).stream()
                         .collect(Collectors.toMap(Allowance::learner, Function.identity())),
                 grades.schedule(assignment, learners),

@@ -283,7 +283,7 @@ class FinalExamTest {
         exam.parts.stream().skip(1).forEach(part -> take(part, _ -> true));
 
         assertThat(result().cell().points().orElseThrow()).isBetween(BigDecimal.valueOf(35), BigDecimal.valueOf(59));
-        assertThat(result().scaled()).isTrue();
+        assertThat(result().unscaledPoints()).isPresent();
         AttemptId attempt = result().parts().getFirst().attempt().orElseThrow();
         Play play = exam.playOf(attempt);
         var lab = new ReadLab(attempt, Optional.of(play.lab()), play.variant(), LocalTime.NOON);

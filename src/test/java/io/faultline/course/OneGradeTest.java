@@ -1,6 +1,7 @@
 package io.faultline.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.Sweep;
 import io.faultline.course.assignments.Assignment;
@@ -90,7 +91,8 @@ class OneGradeTest {
                 String cells = grades.stream()
                         .map(grade -> "," + grade.map(BigDecimal::toPlainString).orElse(""))
                         .collect(Collectors.joining());
-                files.forEach(lines -> assertThat(lines.get(learner)).as("CSV").endsWith(cells));
+                assertThat(files.getFirst().get(i)).as("spreadsheet").endsWith(cells);
+                checkPlatformFiles(term, i, files.get(1).get(i), files.get(2).get(i));
                 var row = sheet.get(5 + i);
                 assertThat(IntStream.range(5, 9)
                                 .mapToObj(column -> row.getOptionalCell(column)
@@ -105,7 +107,7 @@ class OneGradeTest {
             var grades = IntStream.range(0, 3).mapToObj(expected::grade).toList();
             assertThat(room.gradebook.rows(assignment.id()).stream().map(GradeRow::points))
                     .isEqualTo(grades);
-            assertThat(sent.stream().filter(grade -> grade.assignment().equals(assignment.id())))
+            assertThat(sent.stream().filter(grade -> grade.assignment().id().equals(assignment.id())))
                     .as("learning platform")
                     .allMatch(grade -> grade.assignment().lab().possible() == expected.pinned.maximum())
                     .map(grade -> grade.cell().points())
@@ -183,6 +185,30 @@ class OneGradeTest {
         if (grade.compareTo(points) != 0) {
             assertThat(page).contains("The grade for the assignment is " + text(grade, expected));
         }
+    }
+
+    /// Canvas gets 100 points for each unit of weight, and Moodle gets the total. Neither gets a pending grade.
+    private static void checkPlatformFiles(DrawnTerm term, int learner, String canvas, String moodle) {
+        var cells = List.of(canvas.split(",", -1)).listIterator(5);
+        term.assignments.forEach((assignment, expected) -> {
+            String cell = cells.next();
+            Optional<BigDecimal> grade = expected.grade(learner).filter(_ -> !expected.isPending(learner));
+            assertThat(cell.isEmpty()).as("empty in Canvas").isEqualTo(grade.isEmpty());
+            grade.ifPresent(points -> assertThat(Double.parseDouble(cell))
+                    .as("Canvas")
+                    .isCloseTo(
+                            100 * assignment.weight().doubleValue() * points.doubleValue() / expected.pinned.maximum(),
+                            within(0.0001)));
+        });
+        boolean pending = term.assignments.values().stream()
+                .anyMatch(expected -> expected.grade(learner).isPresent() && expected.isPending(learner));
+        assertThat(moodle)
+                .as("Moodle")
+                .endsWith(","
+                        + total(term, learner, false)
+                                .filter(_ -> !pending)
+                                .map(BigDecimal::toPlainString)
+                                .orElse(""));
     }
 
     private static Optional<BigDecimal> total(DrawnTerm term, int learner, boolean releasedOnly) {

@@ -83,10 +83,13 @@ class PracticeIncidentTest {
         }
         room.bench.handIn(attempt.id());
 
-        assertThat(school.grade(incident).standing().penalty())
-                .isEqualTo(10 * hints
-                        + 20 * wrongGuesses
-                        + (outage ? 15 * state.vms().size() : 0));
+        // The ticket exempts the test VMs, and permits a restart of the VM that it is about.
+        long protectedVms = state.vms().stream()
+                        .filter(vm -> !vm.id().name().startsWith("TEST"))
+                        .count()
+                - 1;
+        assertThat((long) school.grade(incident).standing().penalty())
+                .isEqualTo(10L * hints + 20L * wrongGuesses + (outage ? 15 * protectedVms : 0));
         assertThat(room.get(Incidents.class).find(attempt.id()).orElseThrow().status())
                 .isEqualTo(
                         outage

@@ -21,10 +21,13 @@ final class FinalExamModel {
     /// The result of a sitting, in hundredths of a point.
     record Result(int hundredths, boolean passed) {}
 
+    /// The final grade of a part in the sittings that had started when it was given, or else in the first.
+    record PartOverride(int points, int sittings) {}
+
     /// What one learner has done and been granted.
     static final class Learner {
         final List<Map<Integer, Integer>> sittings = new ArrayList<>();
-        final Map<Integer, Integer> overrides = new HashMap<>();
+        final Map<Integer, PartOverride> overrides = new HashMap<>();
         int extraMinutes;
         OptionalInt attempts = OptionalInt.empty();
         OptionalInt makeUpCloses = OptionalInt.empty();
@@ -76,13 +79,17 @@ final class FinalExamModel {
         return IntStream.rangeClosed(1, Math.max(1, learner.sittings.size()))
                 .mapToObj(sitting -> result(learner, sitting))
                 .flatMap(Optional::stream)
-                .max(Comparator.comparing(Result::passed).thenComparing(Result::hundredths));
+                .max(Comparator.comparing(Result::passed).thenComparingInt(Result::hundredths));
     }
 
     private Optional<Result> result(Learner learner, int sitting) {
         Map<Integer, Integer> points =
                 new HashMap<>(sitting > learner.sittings.size() ? Map.of() : learner.sittings.get(sitting - 1));
-        points.putAll(learner.overrides);
+        learner.overrides.forEach((part, override) -> {
+            if (sitting <= Math.max(1, override.sittings())) {
+                points.put(part, override.points());
+            }
+        });
         int hundredths = 0;
         for (int part = 0; part < PARTS; part++) {
             if (!points.containsKey(part) && isOpen(learner, part) && nextSitting(learner, part) == sitting) {

@@ -163,17 +163,17 @@ class FinalExamTermTest {
     }
 
     private String changeExam(AssignmentId id) {
-        switch (random.nextInt(6)) {
+        return switch (random.nextInt(6)) {
             case 0 -> {
                 model.closes = Math.max(1, model.now + random.nextInt(-30, 240));
                 room.assignments.changeDates(id, closingAt(model.closes));
-                return "close at " + model.closes;
+                yield "close at " + model.closes;
             }
             case 1 -> {
                 model.attempts = 1 + random.nextInt(3);
                 room.assignments.change(
                         id, new AssignmentTerms("", new AttemptRule(model.attempts, List.of(1.0)), exam.late()));
-                return "attempts " + model.attempts;
+                yield "attempts " + model.attempts;
             }
             case 2 -> {
                 boolean changed = room.assignments
@@ -182,65 +182,65 @@ class FinalExamTermTest {
                 assertThat(changed).as("the share of a part is fixed").isFalse();
                 model.weight = 3 * random.nextInt(3);
                 room.assignments.changeWeights(classId, Map.of(exam.id(), BigDecimal.valueOf(model.weight)));
-                return "weight " + model.weight;
+                yield "weight " + model.weight;
             }
             case 3 -> {
                 assertThat(room.assignments.takeBack(id, "By mistake")).isEmpty();
                 model.removed = true;
-                return "remove";
+                yield "remove";
             }
             case 4 -> {
                 var copy = (AssignmentResult.Done)
                         room.assignments.duplicate(id, "Copy", Dates.from(opens.plus(Duration.ofDays(99))));
                 assertThat(room.assignments.takeBack(copy.assignment().id(), "By mistake"))
                         .isEmpty();
-                return "copy";
+                yield "copy";
             }
             default -> {
                 pass(random.nextInt(20, 120));
-                return "wait";
+                yield "wait";
             }
-        }
+        };
     }
 
     private String changeLearner(AssignmentId id, PersonId person, Learner learner) {
         int part = random.nextInt(parts.size());
-        switch (random.nextInt(5)) {
+        return switch (random.nextInt(5)) {
             case 0 -> {
                 learner.extraMinutes = random.nextInt(200);
                 Optional<Integer> attempts = Optional.of(1 + random.nextInt(3)).filter(_ -> random.nextBoolean());
                 learner.attempts = attempts.map(OptionalInt::of).orElse(OptionalInt.empty());
                 room.get(Extensions.class)
                         .grant(id, List.of(new Allowance(person, learner.extraMinutes, attempts, "Illness")));
-                return "extension of " + learner.extraMinutes + " min and " + attempts;
+                yield "extension of " + learner.extraMinutes + " min and " + attempts;
             }
             case 1 -> {
                 learner.extraMinutes = 0;
                 learner.attempts = OptionalInt.empty();
                 room.get(Extensions.class).remove(id, Set.of(person));
-                return "remove the extension";
+                yield "remove the extension";
             }
             case 2 -> {
                 if (learner.makeUpSitting == 0) {
                     learner.makeUpCloses = OptionalInt.empty();
                 }
                 room.get(MakeUpExams.class).revoke(id, List.of(person));
-                return "revoke the make-up";
+                yield "revoke the make-up";
             }
             default -> {
                 room.awards.takeBack(parts.get(part).id(), person, "Reviewed");
                 learner.overrides.remove(part);
                 if (random.nextInt(3) == 0) {
                     int points = anyPoints();
-                    learner.overrides.put(part, points);
+                    learner.overrides.put(part, new FinalExamModel.PartOverride(points, learner.sittings.size()));
                     room.awards.give(
                             parts.get(part).id(),
                             person,
                             OverrideGiven.total(BigDecimal.valueOf(points), "Oral exam", 0));
                 }
-                return "overrides " + learner.overrides;
+                yield "overrides " + learner.overrides;
             }
-        }
+        };
     }
 
     private String changeRelease(AssignmentId id) {

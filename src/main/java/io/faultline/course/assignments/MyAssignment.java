@@ -111,7 +111,12 @@ public record MyAssignment(
         return tried.isEmpty()
                 || open().isPresent()
                 || (mode == Mode.EXAM && released && !exam.endedByRelease())
-                || parts.stream().anyMatch(part -> part.used != used);
+                || isInSitting();
+    }
+
+    /// Returns whether a sitting of a final exam has been started, and has a part that is not submitted.
+    public boolean isInSitting() {
+        return !parts.isEmpty() && (open().isPresent() || parts.stream().anyMatch(part -> part.used != used));
     }
 
     /// The attempt that is neither handed in nor lost.

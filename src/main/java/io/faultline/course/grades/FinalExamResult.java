@@ -3,6 +3,7 @@ package io.faultline.course.grades;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.classes.Member;
 import io.faultline.workbench.model.AttemptId;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /// A learner's result in the final exam of a class.
 ///
 /// @param cell as in the gradebook
-/// @param scaled whether the points are lower than those of the parts, because the build has not passed
+/// @param unscaledPoints those of the parts, if the points are lower because the build has not passed
 /// @param parts those of the sitting that counts
 /// @param harm the outages and the damage that the learner caused, which belong to no subject
 @NullMarked
@@ -19,7 +20,7 @@ public record FinalExamResult(
         Member learner,
         List<Part> parts,
         GradeCell cell,
-        boolean scaled,
+        Optional<BigDecimal> unscaledPoints,
         List<Subject> subjects,
         List<String> harm) {
 

@@ -20,12 +20,15 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// Everything that decides the grades in one assignment with a lab, as read at one instant.
+///
+/// @param awardSittings the last sitting that each of the awards applies to, where that is not the first
 @NullMarked
 public record LabGrades(
         CourseClass courseClass,
         Assignment assignment,
         Map<PersonId, List<AttemptGrade>> attempts,
         Map<PersonId, GradeOverride> awards,
+        Map<PersonId, Integer> awardSittings,
         Map<PersonId, Allowance> allowances,
         ExamSchedule schedule,
         Instant now) {
@@ -38,7 +41,9 @@ public record LabGrades(
                 .filter(grade -> grade.attempt().sitting() == sitting)
                 .toList();
         var allowance = Optional.ofNullable(allowances.get(learner));
-        GradeRow row = GradeRow.of(assignment, member, all, own, Optional.ofNullable(awards.get(learner)));
+        var award =
+                Optional.ofNullable(awards.get(learner)).filter(_ -> sitting <= awardSittings.getOrDefault(learner, 1));
+        GradeRow row = GradeRow.of(assignment, member, all, own, award);
         Optional<Instant> submittedAt = row.counting()
                 .flatMap(counted -> counted.standing()
                         .handedIn()

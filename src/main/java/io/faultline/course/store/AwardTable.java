@@ -35,12 +35,41 @@ public final class AwardTable {
         return Optional.ofNullable(of(assignment).get(learner));
     }
 
+    /// Returns the override, unless it was given before the learner started this sitting of a final exam.
+    public Optional<GradeOverride> of(AssignmentId assignment, PersonId learner, int sitting) {
+        return of(assignment, learner)
+                .filter(_ -> sitting <= findLastSittings(assignment).getOrDefault(learner, 1));
+    }
+
+    /// Returns the last sitting that each override applies to, where that is not the first.
+    public Map<PersonId, Integer> findLastSittings(AssignmentId assignment) {
+        var sittings = new LinkedHashMap<PersonId, Integer>();
+        sql.sql("select learner_id, sitting from grade_award where assignment_id = ? and sitting > 1")
+                .param(assignment.value())
+                .query(row -> {
+                    sittings.put(new PersonId(row.getLong(1)), row.getInt(2));
+                });
+        return sittings;
+    }
+
+    /// Returns the last sitting that a learner has started in the final exam of a part, and otherwise 1.
+    public int findCurrentSitting(AssignmentId part, PersonId learner) {
+        return sql.sql("""
+                select coalesce(max(t.sitting), 1) from assignment a join assignment p on p.exam_id = a.exam_id
+                join assigned_attempt t on t.assignment_id = p.id where a.id = ? and t.learner_id = ?""")
+                .params(part.value(), learner.value())
+                .query(Integer.class)
+                .single();
+    }
+
+    /// Stores an override. In a final exam, it applies to the sittings that the learner has started.
     public void put(AssignmentId assignment, PersonId learner, GradeOverride award) {
         remove(assignment, learner);
         sql.sql("""
                         insert into grade_award (assignment_id, learner_id, points, reason, grader_id, grader_name,
-                        given_at, version)
-                        values (:assignment, :learner, :points, :reason, :grader, :name, :at, :version)""")
+                        given_at, version, sitting)
+                        values (:assignment, :learner, :points, :reason, :grader, :name, :at, :version, :sitting)""")
+                .param("sitting", findCurrentSitting(assignment, learner))
                 .param("assignment", assignment.value())
                 .param("learner", learner.value())
                 .param("points", award.points())

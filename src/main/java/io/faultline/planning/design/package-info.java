@@ -7,6 +7,7 @@
         allowedDependencies = {
             "units",
             "advisor",
+            "advisor :: architecture",
             "advisor :: coverage",
             "advisor :: writes",
             "fabric",

@@ -37,12 +37,12 @@ public final class FinalExamSummary extends Div {
         outcome.setClassName("st " + style.tone());
         total.add(outcome);
         add(total);
-        if (result.scaled()) {
-            var reason = new Paragraph("The build is essential. Unless it passes, the points of the parts are scaled to"
-                    + " stay below the pass mark.");
+        result.unscaledPoints().ifPresent(unscaled -> {
+            var reason = new Paragraph("By their shares, the parts give " + Count.points(unscaled)
+                    + " points. The build is essential, so they are scaled to stay below the pass mark.");
             reason.addClassNames("dim", "s");
             add(reason);
-        }
+        });
         var parts = new UnorderedList();
         for (FinalExamResult.Part part : result.parts()) {
             String title = part.assignment().title();

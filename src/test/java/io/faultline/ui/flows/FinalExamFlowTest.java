@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasHelper;
 import com.vaadin.flow.component.UI;
+import io.faultline.account.person.PersonId;
 import io.faultline.course.Assignments;
+import io.faultline.course.Gradebook;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.Dates;
+import io.faultline.course.exams.MakeUpExams;
 import io.faultline.lab.course.FinalExamPlan;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import java.time.Duration;
@@ -49,6 +52,8 @@ class FinalExamFlowTest extends InstructorFlow {
         Instant now = beans.getBean(InstantSource.class).instant();
         Instant closes = now.plus(Duration.ofDays(1));
         asInstructor(beans, () -> assignments.changeDates(exam.id(), Dates.of(now.minusSeconds(60), closes, closes)));
+        Assignment build =
+                asInstructor(beans, () -> assignments.partsOf(exam.id()).getFirst());
         SimulatedBrowser learner = newLearner("Fina Lexam");
         assertThat(learner.text()).doesNotContain("self-test");
         learner.press("Start: Final exam: build").press("Start exam");
@@ -64,8 +69,6 @@ class FinalExamFlowTest extends InstructorFlow {
                 .doesNotContain("Not tested"));
 
         String page = classPath() + "/assignments/" + exam.id().value();
-        Assignment build =
-                asInstructor(beans, () -> assignments.partsOf(exam.id()).getFirst());
         assertThat(learner.open("/assignment/" + build.id().value()).text())
                 .contains("Final exam: incident 3", "receipt");
         String part = classPath() + "/assignments/" + build.id().value();
@@ -83,6 +86,22 @@ class FinalExamFlowTest extends InstructorFlow {
                         assertThat(learner.text()).contains("Reference design", "Open this customer in the Advisor"));
         String advisor = learner.attributes(".reference-design a", "href").getFirst();
         assertThat(ScenarioLink.read(advisor.replace("/advisor?s=", "")).name()).startsWith("A ");
+
+        instructor.open(page);
+        PersonId person = asInstructor(
+                        beans, () -> beans.getBean(Gradebook.class).learnerGrades(exam.id()))
+                .getFirst()
+                .learner();
+        asInstructor(beans, () -> beans.getBean(MakeUpExams.class).grant(exam.id(), List.of(person), 24, "Illness"));
+        learner.open("/").press("Try again: Final exam: incident 1").press("Start exam");
+        learner.await(() -> assertThat(learner.text()).contains("Submit"));
+        learner.press("Submit").press("Submit incident");
+        learner.await(() -> assertThat(
+                        learner.open("/assignment/" + exam.id().value()).text())
+                .as("an unfinished make-up shows no receipt of the first sitting")
+                .contains("In progress", "build time limit 1 h Start")
+                .containsOnlyOnce("receipt")
+                .doesNotContain("Try again"));
     }
 
     @Test

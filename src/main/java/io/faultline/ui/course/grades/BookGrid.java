@@ -94,7 +94,7 @@ final class BookGrid extends Grid<LearnerTableRow> {
                     StringUtils.capitalize(examParts.get(i).partName()),
                     line -> describe(line.parts().get(index)),
                     line -> line.parts().get(index).points().orElse(NONE),
-                    "112px"));
+                    index == 0 ? "84px" : "104px"));
         }
         automatic = figure(
                 "Automatic",
@@ -113,7 +113,7 @@ final class BookGrid extends Grid<LearnerTableRow> {
         exceptions = addColumn(LearnerTableRow::describeExceptions)
                 .setHeader("Exceptions")
                 .setSortable(true)
-                .setWidth("150px")
+                .setWidth(examParts.isEmpty() ? "150px" : "130px")
                 .setFlexGrow(3);
 
         sort(List.of(new GridSortOrder<>(name, SortDirection.ASCENDING)));

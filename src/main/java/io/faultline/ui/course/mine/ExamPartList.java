@@ -41,7 +41,9 @@ final class ExamPartList extends OrderedList {
             limit.addClassNames("dim", "s");
             var receipt = new Span();
             receipt.addClassNames("dim", "xs");
+            boolean outstanding = MineState.isInSitting(exam, now) && isOutstanding(part, exam);
             Optional<ReportCard.SubmittedAttempt> submitted = submissions.stream()
+                    .filter(_ -> !outstanding && part.open().isEmpty())
                     .filter(one ->
                             part.tried().stream().anyMatch(tried -> tried.id().equals(one.id())))
                     .reduce((_, later) -> later);
@@ -53,7 +55,7 @@ final class ExamPartList extends OrderedList {
             var action = new Div();
             MineState state = MineState.of(part, times, now);
             if (state.act().isPresent()) {
-                var start = new StartButton(part, state, services, times, told);
+                var start = new StartButton(part, outstanding ? state.withinSitting() : state, services, times, told);
                 start.setClassName("primary", first);
                 first = false;
                 action.add(start);
@@ -63,5 +65,10 @@ final class ExamPartList extends OrderedList {
             }
             add(new ListItem(new Div(new Span(part.title() + " "), limit), receipt, action));
         }
+    }
+
+    /// A part that has been started has used one more sitting than those that have not.
+    private static boolean isOutstanding(MyAssignment part, MyAssignment exam) {
+        return exam.parts().stream().anyMatch(other -> other.used() > part.used());
     }
 }

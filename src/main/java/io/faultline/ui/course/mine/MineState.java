@@ -69,6 +69,16 @@ record MineState(Optional<String> act, String why, String left) {
                 left);
     }
 
+    /// Returns whether a learner has started a sitting of a final exam that they can still finish.
+    static boolean isInSitting(MyAssignment given, Instant now) {
+        return given.isInSitting() && endedBecause(given).isEmpty() && !isOver(given, now);
+    }
+
+    /// Returns this state for a part that is still to be taken in the current sitting.
+    MineState withinSitting() {
+        return new MineState(act.map(_ -> "Start"), why, left);
+    }
+
     /// Returns whether the state of the class makes the dates meaningless.
     static boolean isEndedByClass(MyAssignment given) {
         return given.classState() == ClassState.ARCHIVED

@@ -60,7 +60,8 @@ final class YourCard extends Article {
                 .map(time -> " · time limit " + GivenWords.exactTime(time))
                 .orElse("");
         due.addClassName("due");
-        var terms = new Paragraph(given.mode().shown().toLowerCase(Locale.ROOT) + limit + " · " + state.left() + " · "
+        String attempts = MineState.isInSitting(given, now) ? "submit every part to finish this attempt" : state.left();
+        var terms = new Paragraph(given.mode().shown().toLowerCase(Locale.ROOT) + limit + " · " + attempts + " · "
                 + (given.dates().allowsLateWork() ? GivenWords.late(given.late()) + " · " : "") + given.className());
         terms.addClassNames("dim", "s");
         var about = new Div(new H3(given.title()), terms);
@@ -125,7 +126,8 @@ final class YourCard extends Article {
         }
         entry.filter(one -> grade.isEmpty()
                         || one.status() != GradeCell.Status.GRADED
-                        || given.open().isPresent())
+                        || given.open().isPresent()
+                        || MineState.isInSitting(given, now))
                 .ifPresent(one -> standing.add(state(one)));
         shownSubmission().ifPresent(attempt -> {
             var receipt = attempt.receipt();
@@ -147,9 +149,11 @@ final class YourCard extends Article {
     }
 
     private Span state(ReportCard.Entry shown) {
-        var parts = new ArrayList<>(List.of(shown.statusLabel()));
+        boolean inSitting = MineState.isInSitting(given, now);
+        GradeCell.Status status = inSitting ? GradeCell.Status.IN_PROGRESS : shown.status();
+        var parts = new ArrayList<>(List.of(inSitting ? status.label() : shown.statusLabel()));
         if (given.open().isPresent()) {
-            if (shown.status().hasPoints() && given.parts().isEmpty()) {
+            if (status.hasPoints() && given.parts().isEmpty()) {
                 parts.add("attempt " + given.tried().size() + " in progress");
             }
             if (given.exam().paused()) {
@@ -160,11 +164,10 @@ final class YourCard extends Article {
                     .filter(_ -> given.exam().timeLimit().isPresent() && given.classState() != ClassState.ARCHIVED)
                     .ifPresent(time -> parts.add(DurationText.of(time) + " left"));
         }
-        if (shown.status().countsAsZero()
-                && (given.parts().isEmpty() || given.tried().isEmpty())) {
+        if (status.countsAsZero() && (given.parts().isEmpty() || given.tried().isEmpty())) {
             parts.add("counts as 0");
         }
-        return marked(StatusStyle.of(shown.status()), String.join(", ", parts));
+        return marked(StatusStyle.of(status), String.join(", ", parts));
     }
 
     private static Span marked(StatusStyle style, String text) {
