@@ -86,14 +86,16 @@ class PostgresCommandsTest {
     void everyTableReturnsToH2ThroughABackup() throws IOException {
         DataSource memory = Database.empty().source();
         var day = new SchoolDay(folder, new Random(2), memory);
-        for (int step = 0; step < 60 && emptyTables(memory).size() > 2; step++) {
+        for (int step = 0; step < 60 && emptyTables(memory).size() > 3; step++) {
             day.next();
         }
-        // Only an upgrade of the simulator fills these two.
+        // Only an upgrade fills these three.
         new JdbcTemplate(memory).execute("""
                 insert into attempt_stretch select min(id), 9, 0, 1, 2, 3, 4, min(opened_at), 'a', 'b', 5, 'c'
                     from attempt;
-                insert into attempt_kept_check select min(id), 9, 'a', true, 'MET', 1, null, 'b', 'c' from attempt""");
+                insert into attempt_kept_check select min(id), 9, 'a', true, 'MET', 1, null, 'b', 'c' from attempt;
+                insert into released_exam_result select min(a.id), min(p.id), '1 2', 12.3456789012, 'PASSED'
+                    from assignment a, person p""");
         assertThat(emptyTables(memory)).isEmpty();
         var data = new DataFolder(Files.createDirectory(folder.resolve("data")));
         Path script = folder.resolve("day.sql");
