@@ -14,9 +14,6 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class AssignCourseIT extends Journey {
 
-    /// Only these have grades to release; the units are practice.
-    private static final int EXAM_PARTS = 4;
-
     @Test
     void aDoubleClickAssignsTheCourseOnce() {
         ProblemGuard.allowNotifications("assignments were created in");
@@ -24,7 +21,7 @@ class AssignCourseIT extends Journey {
         go(page, classUrl + "/assignments/new?course");
         page.getByText("Change selection").click();
         assertThat(page.locator(".schedule-table")).isVisible();
-        int count = page.locator(".course-selection input:checked").count() + EXAM_PARTS;
+        int count = page.locator(".course-selection input:checked").count() + 1; // the final exam
         Assertions.assertThat(Axe.serious(page, "assign-course")).isEmpty();
         for (int width : List.of(390, 1366)) {
             page.setViewportSize(width, 768);
@@ -41,9 +38,9 @@ class AssignCourseIT extends Journey {
 
         list.hover(); // waits for the end of the opening animation
         double top = Objects.requireNonNull(list.boundingBox()).y;
-        JoinIT.button(page, "Select all").click();
-        assertThat(JoinIT.button(page, "Release grades for " + EXAM_PARTS + " assignments"))
-                .isVisible();
+        list.getByText("Final exam").first().click();
+        // Only the final exam has grades to release; the units are practice.
+        assertThat(JoinIT.button(page, "Release grades for 1 assignment")).isVisible();
         Assertions.assertThat(Objects.requireNonNull(list.boundingBox()).y).isEqualTo(top);
         assertThat(page.getByText("Learners will see their grades")).isInViewport();
         Assertions.assertThat(Axe.serious(page, "release-several")).isEmpty();
