@@ -57,7 +57,7 @@ final class UnusedColumns {
         List<LineItem> deleted = items.stream()
                 .filter(item -> clear(platform, link, item, listed))
                 .toList();
-        // Its scores are queued anew if it comes to count again.
+        // Its scores are queued again if the assignment counts later.
         transactions.executeWithoutResult(_ -> {
             if (links.lock(link.id())) {
                 items.forEach(item -> record(link, item, deleted.contains(item)));

@@ -45,6 +45,7 @@ class PowerCutTest {
         for (int step = 0; step < 60; step++) {
             day.next();
         }
-        assertThat(Rows.emptyTables(source)).isSubsetOf("ATTEMPT_STRETCH", "ATTEMPT_KEPT_CHECK", "RELEASED_EXAM_RESULT");
+        assertThat(Rows.emptyTables(source))
+                .isSubsetOf("ATTEMPT_STRETCH", "ATTEMPT_KEPT_CHECK", "RELEASED_EXAM_RESULT");
     }
 }
