@@ -15,6 +15,7 @@ import io.faultline.course.classes.Member;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.grades.FinalExamResult;
 import io.faultline.course.grades.FinalExamScoring;
+import io.faultline.course.grades.GradeRow;
 import io.faultline.course.grades.LearnerGrade;
 import io.faultline.course.grades.LearnerOrder;
 import io.faultline.course.incidents.IncidentResults;
@@ -123,6 +124,11 @@ public class FinalExamResults {
                 .toList();
     }
 
+    private static boolean isOverridden(GradeRow row) {
+        return row.award().isPresent()
+                || row.counting().filter(one -> one.sheet().isOverridden()).isPresent();
+    }
+
     private static FinalExamResult describe(
             Assignment exam, List<Assignment> parts, LearnerGrade grade, SubjectEvidence evidence) {
         List<LearnerGrade> own = grade.parts();
@@ -131,7 +137,10 @@ public class FinalExamResults {
                 grade.row().learner(),
                 IntStream.range(0, parts.size())
                         .mapToObj(i -> new FinalExamResult.Part(
-                                parts.get(i), own.get(i).cell(), attemptOf(own.get(i))))
+                                parts.get(i),
+                                own.get(i).cell(),
+                                attemptOf(own.get(i)),
+                                isOverridden(own.get(i).row())))
                         .toList(),
                 grade.cell(),
                 grade.cell()

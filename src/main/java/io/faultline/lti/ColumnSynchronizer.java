@@ -37,6 +37,7 @@ final class ColumnSynchronizer {
     private final ExternalClasses classes;
     private final LineItems lineItems;
     private final UnusedColumns unused;
+    private final PlatformResults results;
     private final PlatformClient client;
     private final InstantSource clock;
 
@@ -45,12 +46,14 @@ final class ColumnSynchronizer {
             ExternalClasses classes,
             LineItems lineItems,
             UnusedColumns unused,
+            PlatformResults results,
             PlatformClient client,
             InstantSource clock) {
         this.links = links;
         this.classes = classes;
         this.lineItems = lineItems;
         this.unused = unused;
+        this.results = results;
         this.client = client;
         this.clock = clock;
     }
@@ -62,12 +65,16 @@ final class ColumnSynchronizer {
             return;
         }
         ColumnMaxima maxima = ColumnMaxima.of(link.weighted(), classes.assignmentsWithPartsOf(link.classId()));
+        boolean requested = links.isColumnCheckRequested(link.id());
         if (!links.setColumnRevision(link.id(), revision(courseClass.get(), link, maxima))) {
             return;
         }
         List<PlatformException> failures = new ArrayList<>();
         try {
             synchronize(platform, link, maxima, failures);
+            if (requested && link.course().allowsReadingResults()) {
+                results.markChanged(platform, link);
+            }
         } catch (PlatformException failure) {
             failures.add(failure);
         }

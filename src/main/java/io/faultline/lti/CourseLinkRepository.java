@@ -121,6 +121,15 @@ final class CourseLinkRepository {
                 > 0;
     }
 
+    /// Returns whether a retry or a change of columns has made the comparison due.
+    boolean isColumnCheckRequested(long id) {
+        return sql.sql("select count(*) from lti_course where id = ? and column_revision = ''")
+                        .param(id)
+                        .query(Long.class)
+                        .single()
+                > 0;
+    }
+
     /// Returns why the last update of the columns failed, or an empty text.
     String findColumnProblem(long id) {
         return sql.sql("select column_problem from lti_course where id = ?")

@@ -3,6 +3,7 @@ package io.faultline.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
 import io.faultline.course.assignments.AssignmentResult;
@@ -11,6 +12,7 @@ import io.faultline.course.assignments.MyAssignment;
 import io.faultline.course.assignments.StartResult;
 import io.faultline.course.exams.ExamPolicy;
 import io.faultline.course.exams.ExamSettings;
+import io.faultline.course.exams.Exams;
 import io.faultline.course.exams.MakeUpExams;
 import io.faultline.course.export.ExportShape;
 import io.faultline.course.grades.FinalExamResult;
@@ -18,6 +20,7 @@ import io.faultline.course.grades.FinalExamResult.Outcome;
 import io.faultline.course.grades.FinalExamResult.Subject;
 import io.faultline.course.grades.GradeSheet;
 import io.faultline.course.grades.ReleaseResult;
+import io.faultline.course.marks.MarkResult;
 import io.faultline.course.marks.OverrideGiven;
 import io.faultline.course.regrades.RegradePolicy;
 import io.faultline.course.regrades.RegradeResult;
@@ -498,6 +501,46 @@ class FinalExamTest {
         assertThat(isWithheld(first)).isFalse();
         assertThat(room.get(ExamPolicy.class).restrictionsOfGuests().ofPractice(INCIDENTS))
                 .isEmpty();
+    }
+
+    @Test
+    void theOverrideOfAPartNeitherBlocksNorRaisesALaterSitting() {
+        school.pass(60);
+        PersonId zoe = school.zoe.person().id();
+        room.atTheDesk();
+        room.awards.give(build.id(), zoe, OverrideGiven.total(BigDecimal.valueOf(50), "Copied", 0));
+        room.awards.give(exam.parts.get(1).id(), zoe, OverrideGiven.total(BigDecimal.valueOf(100), "Oral exam", 0));
+        take(exam.parts.get(2), _ -> false);
+        release(build);
+        assertThat(result().outcome()).isEqualTo(Outcome.BUILD_NOT_PASSED);
+        assertThat(result().parts())
+                .extracting(FinalExamResult.Part::overridden)
+                .containsExactly(true, true, false, false);
+        room.get(MakeUpExams.class).grant(exam.whole.id(), List.of(zoe), 24, "Illness");
+        assertThat(isRetaking()).isFalse();
+
+        take(build, _ -> true);
+        assertThat(isRetaking()).isTrue();
+        take(exam.parts.get(1), _ -> false);
+        take(exam.parts.get(2), _ -> true);
+        take(exam.parts.get(3), _ -> false);
+
+        assertThat(isRetaking()).isFalse();
+        assertThat(result().cell().points().orElseThrow()).isEqualByComparingTo("70");
+        assertThat(room.awards.give(build.id(), zoe, OverrideGiven.total(BigDecimal.valueOf(90), "Late", 0)))
+                .as("the page of the second sitting shows no override")
+                .isInstanceOf(MarkResult.Done.class);
+        assertThat(room.awards.give(build.id(), zoe, OverrideGiven.total(BigDecimal.valueOf(80), "Stale page", 0)))
+                .isInstanceOf(MarkResult.Conflict.class);
+    }
+
+    private boolean isRetaking() {
+        room.atTheDesk();
+        return room.get(Exams.class)
+                .status(exam.whole.id())
+                .learners()
+                .getFirst()
+                .retaking();
     }
 
     private void take(Assignment part, Predicate<String> commands) {

@@ -54,6 +54,22 @@ class PlatformColumnsTest extends ScoreTestBase {
     }
 
     @Test
+    void aRetryFindsASentGradeThatWasChangedInThePlatformAndKeepsIt() {
+        lti.addActivity(assignment);
+        releaseBoth();
+        publishAfter(1);
+        gradebook.enter("3", title, 70);
+
+        lti.courses.retryNow(classId);
+        publishAfter(1);
+
+        assertThat(status().scores())
+                .extracting(PlatformStatus.Score::learner, PlatformStatus.Score::state)
+                .containsExactly(tuple(ada.name(), ScoreState.KEPT), tuple(bo.name(), ScoreState.SENT));
+        assertThat(gradebook.grades("3", title)).containsExactly("70");
+    }
+
+    @Test
     void aZeroReplacesOurOwnGrade() {
         releaseBoth();
         publishAfter(2 * DAY);

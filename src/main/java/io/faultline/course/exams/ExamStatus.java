@@ -40,6 +40,7 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
     /// @param remaining the time left in an open attempt that has a deadline
     /// @param canStart whether the learner could start another attempt, now or later
     /// @param makeUpCloses the end of a make-up that can still be started
+    /// @param retaking whether they are in a later sitting of a final exam, and have not finished this part of it
     public record Learner(
             Person person,
             Progress progress,
@@ -47,7 +48,8 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
             int extraPercent,
             Optional<Duration> remaining,
             boolean canStart,
-            Optional<Instant> makeUpCloses) {
+            Optional<Instant> makeUpCloses,
+            boolean retaking) {
 
         private Learner with(Learner part) {
             boolean open = progress == Progress.IN_PROGRESS || progress == Progress.TIME_UP;
@@ -58,7 +60,8 @@ public record ExamStatus(boolean paused, List<Learner> learners) {
                     extraPercent,
                     remaining.or(part::remaining),
                     canStart || part.canStart,
-                    makeUpCloses.or(part::makeUpCloses));
+                    makeUpCloses.or(part::makeUpCloses),
+                    retaking || part.retaking);
         }
     }
 }

@@ -223,6 +223,7 @@ public class Exams {
                     var allowance = Optional.ofNullable(allowances.get(person.id()));
                     int used = started.getOrDefault(person.id(), 0);
                     boolean canStart = classOpen && schedule.canStart(person.id(), allowance, used);
+                    int sitting = schedule.currentSitting(person.id());
                     return new ExamStatus.Learner(
                             person,
                             progress(current, used > 0),
@@ -234,7 +235,10 @@ public class Exams {
                                     ? schedule.beforeStart(person.id(), allowance)
                                             .dates()
                                             .closesAt()
-                                    : Optional.empty());
+                                    : Optional.empty(),
+                            sitting > 1
+                                    && (current.isPresent()
+                                            || (canStart && schedule.nextSitting(person.id()) == sitting)));
                 })
                 .toList();
         return new ExamStatus(schedule.isPaused(Optional.empty()), learners);

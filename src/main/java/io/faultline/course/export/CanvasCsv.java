@@ -1,12 +1,14 @@
 package io.faultline.course.export;
 
 import io.faultline.course.assignments.Assignment;
+import io.faultline.course.classes.Member;
 import io.faultline.course.grades.GradeCell;
 import io.faultline.course.grades.GradeMatrix;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// For Canvas's gradebook upload: five columns about the person, then one for each assignment, and a second
 /// line with what each is worth. Canvas finds people by its ID, the SIS IDs, or the name, and an assignment
@@ -47,6 +49,17 @@ final class CanvasCsv {
             sheet.row(cells);
         }
         return sheet.toString();
+    }
+
+    static List<Member> findUnidentified(GradeMatrix table) {
+        return table.rows().stream()
+                .map(GradeMatrix.Row::learner)
+                .filter(member -> Stream.of(
+                                member.identity().canvasId(),
+                                member.identity().studentId(),
+                                member.identity().login())
+                        .allMatch(String::isEmpty))
+                .toList();
     }
 
     private static BigDecimal maximum(GradeMatrix.Column column) {

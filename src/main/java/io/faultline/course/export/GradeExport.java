@@ -12,6 +12,7 @@ public final class GradeExport {
     private final String contentType;
     private final byte[] content;
     private final List<Member> leftOut;
+    private final List<Member> withoutCanvasIdentity;
     private final List<String> unreleased;
     private final long incomplete;
 
@@ -20,6 +21,7 @@ public final class GradeExport {
         this.contentType = contentType;
         this.content = content;
         this.leftOut = List.copyOf(leftOut);
+        this.withoutCanvasIdentity = CanvasCsv.findUnidentified(matrix);
         this.unreleased = matrix.unreleased();
         this.incomplete = matrix.count(GradeCell.Status.TO_GRADE);
     }
@@ -39,6 +41,11 @@ public final class GradeExport {
     /// Returns the learners who are omitted because the roster lacks the identifier that the format requires.
     public List<Member> leftOut() {
         return leftOut;
+    }
+
+    /// Returns the learners who have no identifier by which Canvas could find them.
+    public List<Member> withoutCanvasIdentity() {
+        return withoutCanvasIdentity;
     }
 
     /// Returns the headings of the exported assignments whose grades are not released.

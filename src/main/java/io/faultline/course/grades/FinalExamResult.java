@@ -61,7 +61,8 @@ public record FinalExamResult(
     /// The grade of one part.
     ///
     /// @param attempt the one that the grade comes from
-    public record Part(Assignment assignment, GradeCell cell, Optional<AttemptId> attempt) {}
+    /// @param overridden whether an instructor has set its total, which its subjects then do not explain
+    public record Part(Assignment assignment, GradeCell cell, Optional<AttemptId> attempt, boolean overridden) {}
 
     /// One subject of the course.
     ///

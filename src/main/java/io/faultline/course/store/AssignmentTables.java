@@ -1,5 +1,7 @@
 package io.faultline.course.store;
 
+import static io.faultline.course.store.AssignmentRows.COLUMNS;
+
 import io.faultline.account.person.PersonId;
 import io.faultline.course.assignments.Allowance;
 import io.faultline.course.assignments.Assignment;
@@ -12,16 +14,11 @@ import io.faultline.course.assignments.Dates;
 import io.faultline.course.assignments.EditedRubrics;
 import io.faultline.course.assignments.LateRule;
 import io.faultline.course.assignments.PinnedLab;
-import io.faultline.course.assignments.SeedKind;
 import io.faultline.course.classes.ClassId;
-import io.faultline.lab.Mode;
 import java.math.BigDecimal;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +49,6 @@ public final class AssignmentTables {
                     + WHOLE_ID;
 
     private static final int MAX_TITLE_LENGTH = 200;
-
-    private static final String COLUMNS = """
-            select a.id, a.class_id, a.title, a.lab_id, a.lab_revision, a.lab_hash, a.possible, a.mode, a.opens_at,
-            a.due_at, a.closes_at, a.attempts, a.factors, a.late_percent, a.seed_kind, a.weight, a.canvas_id,
-            a.released_at, a.rubrics, a.assignment_kind, a.exam_id from assignment a
-            """;
 
     private static final int MAX_RUBRICS_LENGTH = 1_000_000;
 
@@ -174,7 +165,7 @@ public final class AssignmentTables {
     public Optional<Assignment> find(AssignmentId id) {
         return sql.sql(COLUMNS + "where a.id = :id and a.removed_at is null")
                 .param("id", id.value())
-                .query(AssignmentTables::assignment)
+                .query(AssignmentRows::assignment)
                 .optional();
     }
 
@@ -182,7 +173,7 @@ public final class AssignmentTables {
     public Optional<Assignment> findEvenIfRemoved(AssignmentId id) {
         return sql.sql(COLUMNS + "where a.id = :id and a.taken_back_at is null")
                 .param("id", id.value())
-                .query(AssignmentTables::assignment)
+                .query(AssignmentRows::assignment)
                 .optional();
     }
 
@@ -204,7 +195,7 @@ public final class AssignmentTables {
     private List<Assignment> findInClass(ClassId id, String condition) {
         return sql.sql(COLUMNS + "where a.class_id = :class and a.removed_at is null and " + condition + IN_ORDER)
                 .param("class", id.value())
-                .query(AssignmentTables::assignment)
+                .query(AssignmentRows::assignment)
                 .list();
     }
 
@@ -213,7 +204,7 @@ public final class AssignmentTables {
         return assignment.isFinalExam() || assignment.isPartOfFinalExam()
                 ? sql.sql(COLUMNS + "where a.exam_id = ? order by a.id")
                         .param(assignment.wholeId().value())
-                        .query(AssignmentTables::assignment)
+                        .query(AssignmentRows::assignment)
                         .list()
                 : List.of(assignment);
     }
@@ -231,7 +222,7 @@ public final class AssignmentTables {
                         join course_class c on c.id = a.class_id and c.deleted_at is null
                         where e.person_id = :learner and e.left_at is null and a.removed_at is null""" + IN_ORDER)
                 .param("learner", learner.value())
-                .query(AssignmentTables::assignment)
+                .query(AssignmentRows::assignment)
                 .list();
     }
 
@@ -351,7 +342,7 @@ public final class AssignmentTables {
     public List<Allowance> allowances(AssignmentId id) {
         return sql.sql(ALLOWANCES + " order by learner_id")
                 .param("id", id.value())
-                .query(AssignmentTables::allowance)
+                .query(AssignmentRows::allowance)
                 .list();
     }
 
@@ -361,7 +352,7 @@ public final class AssignmentTables {
         sql.sql("""
                         select assignment_id, learner_id, extra_minutes, attempts, reason from assignment_allowance
                         where learner_id = :learner""").param("learner", learner.value()).query(row -> {
-            all.put(new AssignmentId(row.getLong("assignment_id")), allowance(row, 0));
+            all.put(new AssignmentId(row.getLong("assignment_id")), AssignmentRows.allowance(row, 0));
         });
         return all;
     }
@@ -370,50 +361,8 @@ public final class AssignmentTables {
         return sql.sql(ALLOWANCES + " and learner_id = :learner")
                 .param("id", id.value())
                 .param("learner", learner.value())
-                .query(AssignmentTables::allowance)
+                .query(AssignmentRows::allowance)
                 .optional();
-    }
-
-    private static Allowance allowance(ResultSet row, int number) throws SQLException {
-        int most = row.getInt("attempts");
-        Optional<Integer> attempts = row.wasNull() ? Optional.empty() : Optional.of(most);
-        return new Allowance(
-                new PersonId(row.getLong("learner_id")),
-                row.getInt("extra_minutes"),
-                attempts,
-                row.getString("reason"));
-    }
-
-    private static Assignment assignment(ResultSet row, int number) throws SQLException {
-        var percent = row.getBigDecimal("late_percent");
-        return new Assignment(
-                new AssignmentId(row.getLong("id")),
-                new ClassId(row.getLong("class_id")),
-                row.getString("title"),
-                new PinnedLab(
-                        row.getString("lab_id"),
-                        row.getInt("lab_revision"),
-                        row.getString("lab_hash"),
-                        row.getInt("possible")),
-                Mode.valueOf(row.getString("mode")),
-                new Dates(instant(row, "opens_at").orElseThrow(), instant(row, "due_at"), instant(row, "closes_at")),
-                new AttemptRule(row.getInt("attempts"), factors(row.getString("factors"))),
-                percent == null ? new LateRule.NotAccepted() : new LateRule.PerDay(percent.doubleValue()),
-                SeedKind.valueOf(row.getString("seed_kind")),
-                row.getBigDecimal("weight"),
-                row.getString("canvas_id"),
-                instant(row, "released_at"),
-                RubricJson.read(row.getString("rubrics")),
-                AssignmentKind.valueOf(row.getString("assignment_kind")),
-                Optional.ofNullable(row.getObject("exam_id", Long.class)).map(AssignmentId::new));
-    }
-
-    private static List<Double> factors(String text) {
-        return Arrays.stream(text.split(" ")).map(Double::valueOf).toList();
-    }
-
-    private static Optional<Instant> instant(ResultSet row, String column) throws SQLException {
-        return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
     }
 
     private static OffsetDateTime utc(Instant time) {

@@ -5,7 +5,7 @@ package io.faultline.lti.grades;
 /// ```
 /// PENDING ─ accepted ─▶ SENT ─ grade or column changes ─▶ PENDING
 /// PENDING ─ rejected, or too many failures ─▶ FAILED ─ retried, or grade or column changes ─▶ PENDING
-/// PENDING ─ platform has another grade ─▶ KEPT ─ retried, or grade changes ─▶ PENDING
+/// PENDING, SENT ─ platform has another grade ─▶ KEPT ─ retried, or grade changes ─▶ PENDING
 /// PENDING, FAILED, KEPT ─ no longer released ─▶ WITHHELD ─ released again ─▶ PENDING
 /// ```
 public enum ScoreState {

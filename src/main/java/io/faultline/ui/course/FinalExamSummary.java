@@ -55,7 +55,8 @@ public final class FinalExamSummary extends Div {
                     linkOf.apply(part)
                             .<Component>map(path -> new Anchor(path, title))
                             .orElseGet(() -> new Span(title)),
-                    new Span(": " + points + (part.cell().status() == GradeCell.Status.TO_GRADE ? " so far" : ""))));
+                    new Span(": " + points + (part.cell().status() == GradeCell.Status.TO_GRADE ? " so far" : "")
+                            + (part.overridden() ? ", set by the instructor" : ""))));
         }
         add(parts, new SubjectTable(result));
     }

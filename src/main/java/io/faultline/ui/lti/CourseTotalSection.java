@@ -48,8 +48,7 @@ final class CourseTotalSection extends Section {
         PlatformStatus.Total total = status.total();
         add(new Paragraph("Each grade column has a maximum in proportion to its weight, and missing work is sent as 0."
                 + " Unless noted below, the platform’s total equals that of the gradebook once everything is due and"
-                + " released. Other graded items in the course count there too, as does a sent grade that you change there,"
-                + " which is not noted here."));
+                + " released. Other graded items in the course count there too."));
         addMissingPermissions(this, total);
         if (!total.columnProblem().isEmpty()) {
             add(warning("The grade columns could not be updated.", total.columnProblem() + " Faultline keeps trying."));

@@ -54,7 +54,7 @@ final class ScoreList extends Section {
         add(
                 new H3("Grades"),
                 new Paragraph("Released grades and later changes are sent automatically. Hiding grades again does not"
-                        + " remove them from the platform."),
+                        + " remove them from the platform. Retry now also finds grades that were changed there."),
                 counts,
                 actions,
                 rows);
@@ -72,7 +72,7 @@ final class ScoreList extends Section {
             int grades = courses.retryNow(classId);
             Said.done(
                     grades == 0
-                            ? "No grades are pending or failed."
+                            ? "No grades are pending or failed. Select Refresh to see any that were changed in the platform."
                             : "Sending " + Plural.of(grades, "grade", "grades")
                                     + ". Select Refresh to see the result.");
         } catch (LtiException refused) {
@@ -120,20 +120,20 @@ final class ScoreList extends Section {
         var table = new NativeTable();
         table.addClassName("result-table");
         NativeTableRow head = table.getHead().addRow();
-        for (String column : List.of("Learner", "Assignment", "Grade", "Status", "Details")) {
+        for (String column : List.of("Learner", "Status", "Grade", "Assignment", "Details")) {
             head.add(header(column, "col"));
         }
         for (PlatformStatus.Score score : scores) {
             NativeTableRow row = table.getBody().addRow();
             row.add(header(score.learner(), "row"));
-            row.addDataCell().setText(score.assignment());
+            NativeTableCell state = row.addDataCell();
+            state.setText(label(score.state()));
+            state.setClassName("bad", score.state() == ScoreState.FAILED);
             row.addDataCell()
                     .setText(score.points()
                             .map(points -> Count.points(points) + " of " + score.possible())
                             .orElse(score.waitsForGrading() ? "To grade" : "Cleared"));
-            NativeTableCell state = row.addDataCell();
-            state.setText(label(score.state()));
-            state.setClassName("bad", score.state() == ScoreState.FAILED);
+            row.addDataCell().setText(score.assignment());
             row.addDataCell().setText(details(score));
         }
         return table;
@@ -161,7 +161,7 @@ final class ScoreList extends Section {
             case PENDING ->
                 score.reason().isEmpty() ? "Waiting to be sent." : score.reason() + " Next attempt: " + time + ".";
             case SENT -> time;
-            case KEPT -> "Not sent, because somebody entered another grade in the platform.";
+            case KEPT -> "Somebody entered another grade in the platform.";
             case FAILED, WITHHELD -> score.reason();
         };
     }

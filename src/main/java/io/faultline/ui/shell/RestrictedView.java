@@ -49,7 +49,10 @@ class RestrictedView extends Div implements HasErrorParameter<RestrictedExceptio
             }
         }
         add(
-                new H1("Not available right now"),
+                new H1(
+                        betweenParts && error.getException().receipt().isPresent()
+                                ? "Submitted"
+                                : "Not available right now"),
                 new Paragraph(String.valueOf(error.getException().getMessage())));
         error.getException()
                 .receipt()

@@ -62,6 +62,7 @@ class GradeCsvTest {
         var export = write("HA-24, group A", table, ExportShape.CANVAS, Locale.ENGLISH);
         assertThat(export.fileName()).isEqualTo("grades-ha-24-group-a-canvas.csv");
         assertThat(export.leftOut()).isEmpty();
+        assertThat(export.withoutCanvasIdentity()).containsExactly(ADAM);
         assertThat(csv(export).split("\r\n"))
                 .containsExactly(
                         "Student,ID,SIS User ID,SIS Login ID,Section,\"Patch a host, live (4711)\",Pull the plug [2]",

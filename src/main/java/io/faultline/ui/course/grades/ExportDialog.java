@@ -154,6 +154,14 @@ final class ExportDialog extends Dialog {
                     + " omitted because the roster lacks the identifier that this format requires: "
                     + shortList(names) + ". Import a roster that includes it.");
         }
+        if (shape.getValue() == ExportShape.CANVAS
+                && !file.withoutCanvasIdentity().isEmpty()) {
+            warn("Canvas cannot identify these learners, because the roster has no ID or username for them: "
+                    + shortList(file.withoutCanvasIdentity().stream()
+                            .map(member -> member.person().name())
+                            .toList())
+                    + ". Import a roster that has one.");
+        }
         var link = download(file);
         action.removeAll();
         action.add(link);

@@ -54,6 +54,9 @@ record LearnerTableRow(
         if (line.waits() && line.waiting().signum() > 0) {
             parts.add(Count.points(line.waiting()) + " pts pending");
         }
+        if (exam.filter(ExamStatus.Learner::retaking).isPresent()) {
+            parts.add("another sitting in progress");
+        }
         if (isPaused() || (examPaused && isSitting())) {
             parts.add("paused");
         }

@@ -17,14 +17,19 @@ final class ExamBriefing {
     private ExamBriefing() {}
 
     /// @param lab empty if it is no longer in the catalog
-    static List<String> of(MyAssignment given, Optional<Lab> lab, Instant now) {
+    /// @param part whether it is a part of a final exam
+    static List<String> of(MyAssignment given, boolean part, Optional<Lab> lab, Instant now) {
         List<String> facts = new ArrayList<>();
+        if (part) {
+            facts.add("This is one part of the final exam.");
+        }
+        String end = part ? "until you submit the last part" : "until you submit";
         given.exam().timeLimit().ifPresent(limit -> {
             facts.add("You have " + GivenWords.exactTime(limit)
                     + " from when you start. The time keeps running if you leave the page, and the attempt is "
                     + "submitted automatically when it is up.");
             MineState.end(given)
-                    .map(end -> Duration.between(now, end))
+                    .map(time -> Duration.between(now, time))
                     .filter(left -> left.compareTo(limit) < 0)
                     .ifPresent(left -> facts.add("The exam closes in " + GivenWords.exactTime(left)
                             + ", so you will not have the full time."));
@@ -33,13 +38,13 @@ final class ExamBriefing {
                         given.exam().closesOtherAttempts(),
                         given.exam().closesSandbox(),
                         given.exam().closesAdvisor())
-                .ifPresent(closed -> facts.add("Closed until you submit: " + closed + "."));
+                .ifPresent(closed -> facts.add("Closed " + end + ": " + closed + "."));
         if (!given.exam().closesAdvisor()) {
             facts.add(GivenWords.advisorAvailable());
         }
         boolean timed = given.exam().timeLimit().isPresent();
         String score = given.released()
-                ? ModeWords.SCORE_AFTER_SUBMISSION
+                ? "Your score is hidden " + end + "."
                 : "Your score is hidden until your instructor releases the grades.";
         if (IncidentSeries.ofId(given.lab()).isPresent()) {
             facts.add("You get one incident, without hints. Your fix is checked only when you submit it.");

@@ -56,12 +56,8 @@ final class StartButton extends NativeButton {
                 .findFirst()
                 .orElse(given);
         var facts = new UnorderedList();
-        ExamBriefing.of(current, lab, services.clock().instant()).forEach(fact -> facts.add(new ListItem(fact)));
-        if (all.stream().anyMatch(one -> one.parts().contains(current))) {
-            facts.add(
-                    new ListItem(
-                            "This is one part of the final exam. What it closes, including its result, stays closed until you submit the last part."));
-        }
+        boolean part = all.stream().anyMatch(one -> one.parts().contains(current));
+        ExamBriefing.of(current, part, lab, services.clock().instant()).forEach(fact -> facts.add(new ListItem(fact)));
         facts.add(new ListItem("You have " + left + "."));
         new Question("Start the exam “" + given.title() + "”?", facts, "Cancel", "Start exam", this::start).open();
     }

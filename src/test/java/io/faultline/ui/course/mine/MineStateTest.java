@@ -83,7 +83,7 @@ class MineStateTest {
                 Optional.of(Duration.ofSeconds(90)), Optional.empty(), false, false, false, true, false, false);
         var given = given(OPEN, new LateRule.PerDay(10)).with(OPEN, ClassState.OPEN, exam);
 
-        assertThat(String.join(" ", ExamBriefing.of(given, Optional.empty(), NOW)))
+        assertThat(String.join(" ", ExamBriefing.of(given, false, Optional.empty(), NOW)))
                 .contains(
                         "You have 1 min 30 s from",
                         "Closed until you submit: other labs and results, the simulation notes",
