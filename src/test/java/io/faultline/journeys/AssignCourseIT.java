@@ -32,15 +32,18 @@ class AssignCourseIT extends Journey {
 
         page.waitForURL(Pattern.compile("/assignments$"));
         assertThat(page.locator(".given-card")).hasCount(count);
+        go(page, classUrl + "/assignments/new?lab=one-host-too-many");
+        JoinIT.button(page, "Create assignment").click();
+        page.waitForURL(Pattern.compile("/assignments/\\d+$"));
         go(page, classUrl + "/grades");
         JoinIT.button(page, "Release grades…").click();
         var list = page.locator(".release-choice .option-rows");
 
         list.hover(); // waits for the end of the opening animation
         double top = Objects.requireNonNull(list.boundingBox()).y;
-        list.getByText("Final exam").first().click();
-        // Only the final exam has grades to release; the units are practice.
-        assertThat(JoinIT.button(page, "Release grades for 1 assignment")).isVisible();
+        JoinIT.button(page, "Select all").click();
+        // Only the final exam and the added lab have grades to release; the units are practice.
+        assertThat(JoinIT.button(page, "Release grades for 2 assignments")).isVisible();
         Assertions.assertThat(Objects.requireNonNull(list.boundingBox()).y).isEqualTo(top);
         assertThat(page.getByText("Learners will see their grades")).isInViewport();
         Assertions.assertThat(Axe.serious(page, "release-several")).isEmpty();
