@@ -220,9 +220,12 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
         Design grown = recommended(relaxed.with(vms, customer.groups())
                 .without("have.growthPercent")
                 .without("have.growthYears"));
+        // Without listed hosts, the two are placed in a different order, which decides whether the largest VMs fit.
+        boolean placementDecides =
+                !customer.source().listsHosts() && (isOnlyFragmented(growing) || isOnlyFragmented(grown));
         scope.require(
                 "growth equals the grown inventory",
-                growing.passes() == grown.passes(),
+                growing.passes() == grown.passes() || placementDecides,
                 growing.verdict(),
                 grown.verdict());
         if (growing.title().equals(grown.title()) && growing.passes()) {
@@ -239,8 +242,7 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
                             || sameHosts
                             || (needsMemory(growing) && grown.ordered(Design.PRIMARY, "Host") > added)
                             || isNearlyFull(needsMemory(growing) ? grown : growing)
-                            // Without listed hosts, all VMs of the grown inventory are placed anew.
-                            || (!customer.source().listsHosts() && isOnlyFragmented(grown)),
+                            || placementDecides,
                     growing.json.path("toGet").findValuesAsString("reason"),
                     grown.json.path("toGet").findValuesAsString("reason"));
         }
@@ -260,10 +262,18 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
         return memoryChecks(design).findAny().isPresent();
     }
 
-    /// Returns whether memory is needed only because a VM fits on no host, although the total would suffice.
+    /// Returns whether memory is short only because a VM fits on no host, although the total would suffice.
     private static boolean isOnlyFragmented(Design design) {
-        return needsMemory(design)
-                && memoryChecks(design)
+        List<JsonNode> failed = Stream.concat(
+                        memoryChecks(design),
+                        design.requirements()
+                                .flatMap(
+                                        requirement -> requirement.path("trace").valueStream())
+                                .filter(check -> check.path("rule").asString().startsWith("DME-")
+                                        && check.path("result").asString().equals("failed")))
+                .toList();
+        return !failed.isEmpty()
+                && failed.stream()
                         .allMatch(check -> input(check, "VMs that fit on no host") > 0
                                 && input(check, "Memory required") <= input(check, "Memory available"));
     }
@@ -323,7 +333,11 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
                 base.usesSecondSite() && second.memory() > base.value("secondSiteHosts", 0) * 13 * Quantities.GB;
             case "secondSiteHostCores" ->
                 base.usesSecondSite() && second.vcpus() > base.value("secondSiteHosts", 0) * 6;
-            case "secondSiteStorage" -> base.usesSecondSite() && !(base.isStretched() && base.isPooled());
+            // A stretch cluster that gets a pool or new shared storage does not use the present storage.
+            case "secondSiteStorage" ->
+                base.usesSecondSite()
+                        && !(base.isStretched()
+                                && (base.isPooled() || base.ordered(Design.PRIMARY, "Shared storage") > 0));
             default -> base.usesSecondSite();
         };
         return used

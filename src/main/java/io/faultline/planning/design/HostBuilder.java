@@ -115,7 +115,7 @@ final class HostBuilder {
         return values.resolve(
                 SECOND_SITE_HOST_MEMORY,
                 given.get(HOST_MEMORY)
-                        .filter(_ -> topology.stretched() && given.stretched() == Told.YES && !actual.hasHostsAt(false))
+                        .filter(_ -> topology.hasMatchingNodes(given, actual))
                         .orElseGet(() -> enoughMemory(vmMemory, topology.secondaryHosts(), false)));
     }
 

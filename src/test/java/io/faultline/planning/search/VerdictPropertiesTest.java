@@ -41,6 +41,7 @@ class VerdictPropertiesTest {
                 "replaced-hosts-and-san",
                 "replaced-hosts",
                 "stretch-cluster-with-planned-move",
+                "stretch-cluster-with-other-cores",
                 "single-node-pool",
                 "one-more-setting",
                 "raw-capacity-limit",

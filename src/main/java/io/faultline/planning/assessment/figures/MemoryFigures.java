@@ -224,10 +224,9 @@ final class MemoryFigures {
         if (primarySite) {
             return context.values.isStated(HOSTS) && context.values.isStated(HOST_MEMORY);
         }
-        boolean likePrimary = context.topology.stretched()
-                && context.values.given().stretched() == Told.YES
-                && context.values.given().has(HOST_MEMORY)
-                && !context.design.scenario().actual().hasHostsAt(false);
+        boolean likePrimary = context.values.given().has(HOST_MEMORY)
+                && context.topology.hasMatchingNodes(
+                        context.values.given(), context.design.scenario().actual());
         return context.values.isStated(SECOND_SITE_HOSTS)
                 && (context.values.isStated(SECOND_SITE_HOST_MEMORY) || likePrimary);
     }
