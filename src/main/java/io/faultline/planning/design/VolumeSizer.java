@@ -29,6 +29,7 @@ final class VolumeSizer {
     private final StorageDemand demand;
     private final long[] used;
     private final long[] logs;
+    private final long[] replicated;
     private final long largestVolume;
 
     VolumeSizer(InfrastructureDesign design) {
@@ -37,11 +38,13 @@ final class VolumeSizer {
         demand = new StorageDemand(design);
         used = new long[layout.volumeBytes().size()];
         logs = new long[used.length];
+        replicated = new long[used.length];
         ToLongFunction<DesignVm> logSizes = demand.logSizes();
         for (DesignVm vm : design.vms()) {
             if (vm.volume() >= 0 && vm.volume() < used.length) {
                 used[vm.volume()] += vm.diskBytes();
                 logs[vm.volume()] += logSizes.applyAsLong(vm);
+                replicated[vm.volume()] += design.group(vm).replicaTarget() == ReplicaTarget.NONE ? 0 : vm.diskBytes();
             }
         }
         largestVolume = isPooled() ? VolumeLimits.of(design.get(WINDOWS)).sizeBytes() : Long.MAX_VALUE;
@@ -52,6 +55,8 @@ final class VolumeSizer {
         long[] simulated = used.length == 0 ? used : equalized(sizes());
         long[] sizes = isShortOfSpace() ? extended() : simulated;
         boolean known = !listed.isEmpty() && listed.stream().allMatch(volume -> volume.listedBytes() > 0);
+        // An assumed size must not fill up with the logs of an initial replication, which can be as large as the disks.
+        boolean assumed = !known && !design.isCurrent() && !isPooled() && !demand.hasNewArray();
         return IntStream.range(0, sizes.length)
                 .mapToObj(index -> new DesignVolume(
                         listed.isEmpty()
@@ -62,7 +67,7 @@ final class VolumeSizer {
                         demand.grown(used[index]),
                         resiliency(index),
                         known ? listed.get(index).listedBytes() : 0,
-                        Math.max(sizes[index], simulated[index])))
+                        Math.max(sizes[index], simulated[index]) + (assumed ? replicated[index] : 0)))
                 .toList();
     }
 

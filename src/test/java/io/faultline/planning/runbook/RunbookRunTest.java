@@ -75,6 +75,8 @@ class RunbookRunTest {
                 "full-replica-volumes", "new-cluster-with-disk-witness", "pool-with-replica-and-storage-migration")) {
             scenarios.add(Scenario.of(name, RandomScenarios.kept(name)));
         }
+        // Its SAN has an unknown size, and its VMs write 100 GB during the initial replication.
+        scenarios.add(RandomInventories.scenario(30));
         for (long seed = 1; seed <= Sweep.of(10, 60); seed++) {
             scenarios.addAll(List.of(
                     Scenario.of("test.yaml", RandomScenarios.small(seed)),

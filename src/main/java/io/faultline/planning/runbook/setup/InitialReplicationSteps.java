@@ -3,6 +3,7 @@ package io.faultline.planning.runbook.setup;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.InitialReplication;
+import io.faultline.advisor.facts.PrerequisiteFact.ReplicaLogSpace;
 import io.faultline.blueprint.BlueprintTree;
 import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.vm.Vm;
@@ -17,6 +18,7 @@ import io.faultline.planning.runbook.RunbookContext.VmBatch;
 import io.faultline.planning.runbook.StepPlan;
 import io.faultline.planning.runbook.VmLoop;
 import io.faultline.source.Quantity;
+import io.faultline.units.Units;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -187,6 +189,13 @@ public record InitialReplicationSteps(RunbookContext context, List<ReplicaSet> s
                         + (seeded
                                 ? ", so these steps use media."
                                 : ". Plan with more time if the disks are slower than the network.")));
+        context.assessed().facts().stream()
+                .filter(_ -> first && !seeded)
+                .filter(ReplicaLogSpace.class::isInstance)
+                .map(ReplicaLogSpace.class::cast)
+                .filter(logs -> logs.initialBytes() > 0)
+                .forEach(logs -> step.note("Until the copies have arrived, the logs need up to "
+                        + Units.storage(logs.initialBytes()) + " beside the disks. A full volume pauses its VMs."));
         if (seeded) {
             step.note("Set $media to an existing folder on encrypted external media, as each host sees it.")
                     .note("Before the first export, check that the media have " + ReplicaPreconditions.mediaSize(this)
