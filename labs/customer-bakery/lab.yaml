@@ -109,7 +109,8 @@ checks:
         pass: "Arras was lost; OVENS lost {{int(replications['OVENS'].lost) / 60}} min {{int(replications['OVENS'].lost) % 60}} s of data."
         fail: >-
           Arras was lost; OVENS lost {{int(replications['OVENS'].lost) / 60}} min {{int(replications['OVENS'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
-          {{replications['OVENS'].to == link.slow ? 'The line was too slow for its changes. ' : ''}}It was replicated every {{replications['OVENS'].interval}} seconds.
+          {{replications['OVENS'].to == link.slow ? 'The line was too slow for its changes. '
+          : replications['OVENS'].lost > 3 * replications['OVENS'].interval ? 'Its replication had stopped or fallen behind. ' : ''}}Its replication frequency was {{replications['OVENS'].interval}} seconds.
       - title: Users reach OVENS at another site within {{siteRtoMinutes}} minutes.
         points: 12
         perVm: *remote

@@ -76,7 +76,9 @@ checks:
       - title: CHARTS and BOOKING can move between any of their hosts while they run.
         points: 12
         perVm: *vms
-        forEach: *nodes
+        forEach: >- # The nodes that at least one of these VMs may run on.
+          [['HV01', 'HV02', 'HV03', 'HV11'].filter(node, node in nodes && ['CHARTS', 'BOOKING'].exists(name, node == vms[name].owner || vms[name].clustered && node in vms[name].config.possibleOwners))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: [{ use: move-to-each-host }]
         pass: The VMs were started on each of their hosts in turn, and live migrated to each of the others.
   - id: storage-migration
@@ -105,7 +107,7 @@ checks:
         pass: "Leoben was lost; LAB lost {{int(replications['LAB'].lost) / 60}} min {{int(replications['LAB'].lost) % 60}} s of data."
         fail: >-
           Leoben was lost; LAB lost {{int(replications['LAB'].lost) / 60}} min {{int(replications['LAB'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
-          It was replicated every {{replications['LAB'].interval}} seconds.
+          {{replications['LAB'].lost > 3 * replications['LAB'].interval ? 'Its replication had stopped or fallen behind. ' : ''}}Its replication frequency was {{replications['LAB'].interval}} seconds.
       - title: Users reach LAB at another site within {{siteRtoMinutes}} minutes.
         points: 12
         perVm: *remote

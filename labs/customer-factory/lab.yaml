@@ -114,7 +114,8 @@ checks:
         pass: "Zlin was lost; ROBOTS lost {{int(replications['ROBOTS'].lost) / 60}} min {{int(replications['ROBOTS'].lost) % 60}} s of data."
         fail: >-
           Zlin was lost; ROBOTS lost {{int(replications['ROBOTS'].lost) / 60}} min {{int(replications['ROBOTS'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
-          {{replications['ROBOTS'].to == link.slow ? 'The line was too slow for its changes. ' : ''}}It was replicated every {{replications['ROBOTS'].interval}} seconds.
+          {{replications['ROBOTS'].to == link.slow ? 'The line was too slow for its changes. '
+          : replications['ROBOTS'].lost > 3 * replications['ROBOTS'].interval ? 'Its replication had stopped or fallen behind. ' : ''}}Its replication frequency was {{replications['ROBOTS'].interval}} seconds.
       - title: Users reach ROBOTS at another site within {{siteRtoMinutes}} minutes.
         points: 14
         perVm: *remote

@@ -79,7 +79,9 @@ checks:
       - title: ROOMS, KEYS, KITCHEN and WEBSITE can move between any of their hosts while they run.
         points: 14
         perVm: *vms
-        forEach: *nodes
+        forEach: >- # The nodes that at least one of these VMs may run on.
+          [['HV01', 'HV02', 'HV03', 'HV04'].filter(node, node in nodes && ['ROOMS', 'KEYS', 'KITCHEN', 'WEBSITE'].exists(name, node == vms[name].owner || vms[name].clustered && node in vms[name].config.possibleOwners))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: [{ use: move-to-each-host }]
         pass: The VMs were started on each of their hosts in turn, and live migrated to each of the others.
   - id: storage-spaces-direct

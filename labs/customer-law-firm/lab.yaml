@@ -71,7 +71,9 @@ checks:
       - title: CASES, BILLING and ARCHIVE can move between any of their hosts while they run.
         points: 12
         perVm: *vms
-        forEach: *nodes
+        forEach: >- # The nodes that at least one of these VMs may run on.
+          [['HV01', 'HV02', 'HV03', 'HV04', 'HV11'].filter(node, node in nodes && ['CASES', 'BILLING', 'ARCHIVE'].exists(name, node == vms[name].owner || vms[name].clustered && node in vms[name].config.possibleOwners))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: [{ use: move-to-each-host }]
         pass: The VMs were started on each of their hosts in turn, and live migrated to each of the others.
   - id: storage-spaces-direct
@@ -111,7 +113,7 @@ checks:
         pass: "Thun was lost; NOTARY lost {{int(replications['NOTARY'].lost) / 60}} min {{int(replications['NOTARY'].lost) % 60}} s of data."
         fail: >-
           Thun was lost; NOTARY lost {{int(replications['NOTARY'].lost) / 60}} min {{int(replications['NOTARY'].lost) % 60}} s of data, but the limit is {{rpoMinutes}} min.
-          It was replicated every {{replications['NOTARY'].interval}} seconds.
+          {{replications['NOTARY'].lost > 3 * replications['NOTARY'].interval ? 'Its replication had stopped or fallen behind. ' : ''}}Its replication frequency was {{replications['NOTARY'].interval}} seconds.
       - title: Users reach NOTARY at another site within {{siteRtoMinutes}} minutes.
         points: 11
         perVm: *remote

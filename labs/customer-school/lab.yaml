@@ -82,7 +82,9 @@ checks:
       - title: GRADES, MAIL, FILES and LIBRARY can move between any of their hosts while they run.
         points: 16
         perVm: *vms
-        forEach: *nodes
+        forEach: >- # The nodes that at least one of these VMs may run on.
+          [['HV01', 'HV02', 'HV03', 'HV04'].filter(node, node in nodes && ['GRADES', 'MAIL', 'FILES', 'LIBRARY'].exists(name, node == vms[name].owner || vms[name].clustered && node in vms[name].config.possibleOwners))]
+          .map(found, found.size() > 0 ? found : ['HV01'])[0]
         script: [{ use: move-to-each-host }]
         pass: The VMs were started on each of their hosts in turn, and live migrated to each of the others.
   - id: storage-migration

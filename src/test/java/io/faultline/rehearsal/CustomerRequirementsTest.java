@@ -12,6 +12,7 @@ import io.faultline.lab.Sentence;
 import io.faultline.lab.reader.LabLibrary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,7 @@ class CustomerRequirementsTest {
         List<Breach> breaches = breachesOf(reference(lab).stage().state()).stream()
                 .filter(breach -> lab.check(breach.check()).isPresent())
                 .toList();
+        assertThat(lostAfter(lab, List.of())).as("the reference").isEmpty();
         var softly = new SoftAssertions();
 
         for (int index = 0; index < breaches.size(); index += Sweep.of(5, 1)) {
@@ -96,6 +98,12 @@ class CustomerRequirementsTest {
         for (Vm vm : built.vms()) {
             if (vm.isClustered()) {
                 addBreachesOfRole(vm, breaches);
+                if (nodes.size() > 2) {
+                    nodes.stream()
+                            .filter(node -> !node.equals(vm.owner()))
+                            .forEach(node ->
+                                    breaches.add(new Breach("processor-compatibility", withoutOwner(vm, node, nodes))));
+                }
                 if (processors > 1) {
                     breaches.add(new Breach("processor-compatibility", withoutCompatibilityMode(vm)));
                 }
@@ -124,6 +132,14 @@ class CustomerRequirementsTest {
         };
         breaches.add(new Breach("storage-migration", backToLocalDrive));
         breaches.add(new Breach("storage-spaces-direct", backToLocalDrive));
+    }
+
+    private static String withoutOwner(Vm vm, HostId removed, List<HostId> nodes) {
+        return "Set-ClusterOwnerNode -Cluster CLU1 -Resource 'Virtual Machine " + vm.id() + "' -Owners "
+                + nodes.stream()
+                        .filter(node -> !node.equals(removed))
+                        .map(HostId::name)
+                        .collect(Collectors.joining(","));
     }
 
     private static List<String> withoutCompatibilityMode(Vm vm) {
