@@ -362,7 +362,8 @@ record Relations(Product product, Customer customer, Design base, Findings.Scope
         bill(other)
                 .forEach((item, quantity) -> expected.computeIfPresent(
                         item,
-                        (_, own) -> item.startsWith("Shared storage") && Math.abs(own - quantity) <= sharedTerabytes
+                        (_, own) -> (item.startsWith("Shared storage") || item.startsWith("Storage capacity"))
+                                        && Math.abs(own - quantity) <= sharedTerabytes
                                 ? quantity
                                 : own));
         scope.require(

@@ -42,11 +42,24 @@ class DesignAuditTest {
         // An exempt group of 8420076 has a replica for host failures. Exempting a VM of 8420195 changes one group's
         // frequency. The grown inventory of 8420981 has enough memory in total, but not for its largest VMs,
         // and the reverse holds for 9530932. The stretch cluster of 9530011 gets new storage at both sites.
+        // The volumes of 10640804 have names but no sizes, and move to a replicated pool.
         LongStream.concat(
                         LongStream.rangeClosed(1, customers),
                         LongStream.of(
-                                275, 543, 20_474, 20_602, 30_139, 7_310_154, 7_310_516, 7_310_580, 8_420_076, 8_420_195,
-                                8_420_981, 9_530_011, 9_530_932))
+                                275,
+                                543,
+                                20_474,
+                                20_602,
+                                30_139,
+                                7_310_154,
+                                7_310_516,
+                                7_310_580,
+                                8_420_076,
+                                8_420_195,
+                                8_420_981,
+                                9_530_011,
+                                9_530_932,
+                                10_640_804))
                 .mapToObj(CustomerGenerator::draw)
                 .forEach(audit::check);
 

@@ -54,7 +54,7 @@ final class VolumeSizer {
         List<ActualVolume> listed = layout.listed();
         long[] simulated = used.length == 0 ? used : equalized(sizes());
         long[] sizes = isShortOfSpace() ? extended() : simulated;
-        boolean known = !listed.isEmpty() && listed.stream().allMatch(volume -> volume.listedBytes() > 0);
+        boolean known = hasKnownSizes();
         // An assumed size must not fill up with the logs of an initial replication, which can be as large as the disks.
         boolean assumed = !known && !design.isCurrent() && !isPooled() && !demand.hasNewArray();
         return IntStream.range(0, sizes.length)
@@ -69,6 +69,10 @@ final class VolumeSizer {
                         known ? listed.get(index).listedBytes() : 0,
                         Math.max(sizes[index], simulated[index]) + (assumed ? replicated[index] : 0)))
                 .toList();
+    }
+
+    private boolean hasKnownSizes() {
+        return !layout.listed().isEmpty() && layout.listed().stream().allMatch(volume -> volume.listedBytes() > 0);
     }
 
     /// Returns whether a kept volume of an array has little free space or an unknown size.
@@ -123,7 +127,8 @@ final class VolumeSizer {
         if (design.isCurrent()) {
             return listed.stream().mapToLong(ActualVolume::sizeBytes).toArray();
         }
-        if (!listed.isEmpty()) {
+        // The assumed size of a listed volume must not decide what a pool or its replica needs.
+        if (!listed.isEmpty() && (!isPooled() || hasKnownSizes())) {
             long[] kept = eachVolume(index -> Math.max(listed.get(index).sizeBytes(), used[index]));
             if (sum(kept) <= layout.pool().map(PoolSize::usableBytes).orElse(Long.MAX_VALUE)
                     && Arrays.stream(kept).allMatch(size -> size <= largestVolume)) {
