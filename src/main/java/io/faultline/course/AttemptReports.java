@@ -139,8 +139,7 @@ public class AttemptReports {
                                 ? Objects.requireNonNull(calculate(assignment, Set.of(attempt.learner()))
                                                 .get(attempt.learner()))
                                         .row()
-                                : row(assignment, all, award))
-                        .filter(row -> row.points().isPresent()),
+                                : row(assignment, all, award)),
                 history);
     }
 

@@ -534,6 +534,25 @@ class FinalExamTest {
                 .isInstanceOf(MarkResult.Conflict.class);
     }
 
+    @Test
+    void aPartThatTheCountedSittingLacksIsReportedAsReleasedWithoutPoints() {
+        school.pass(60);
+        Attempt first = school.start(exam.parts.get(1), school.zoe);
+        room.bench.handIn(first.id());
+        release(build);
+        room.get(MakeUpExams.class)
+                .grant(build.id(), List.of(school.zoe.person().id()), 2, "Illness");
+        take(build, _ -> true);
+        school.pass(121);
+
+        room.accounts.actAs(school.zoe);
+        assertThat(room.get(AttemptReports.class).find(first.id()).orElseThrow().overall())
+                .hasValueSatisfying(row -> {
+                    assertThat(row.released()).isTrue();
+                    assertThat(row.points()).isEmpty();
+                });
+    }
+
     private boolean isRetaking() {
         room.atTheDesk();
         return room.get(Exams.class)

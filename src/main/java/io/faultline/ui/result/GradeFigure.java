@@ -59,12 +59,20 @@ final class GradeFigure extends Div {
 
     /// Explains the grade of the assignment, unless it is simply that of this attempt.
     static Optional<Paragraph> assignmentGrade(AttemptReport report) {
+        boolean part = report.assignment().isPartOfFinalExam();
+        if (part && report.overall().filter(row -> row.points().isEmpty()).isPresent()) {
+            return Optional.of(
+                    new Paragraph("This attempt does not count, because the exam’s grade is that of another sitting."));
+        }
         return report.overall()
                 .flatMap(row -> row.points().flatMap(points -> {
-                    String grade = "The grade for the assignment is " + Count.pointsOf(points, row.possible());
+                    String grade =
+                            (part ? "In the sitting that counts, this part has " : "The grade for the assignment is ")
+                                    + Count.pointsOf(points, row.possible());
                     return row.award()
                             .map(award -> new Paragraph(grade + ", set by " + award.grader()
-                                    + " in place of the grades of all attempts: “" + award.reason() + "”"))
+                                    + (part ? ": “" : " in place of the grades of all attempts: “") + award.reason()
+                                    + "”"))
                             .or(() -> counting(row)
                                     .filter(_ -> !report.alone()
                                             .flatMap(GradeFigure::counting)

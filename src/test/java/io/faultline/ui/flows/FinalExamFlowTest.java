@@ -77,7 +77,10 @@ class FinalExamFlowTest extends InstructorFlow {
                 .doesNotContain("Release grades", "Add exception");
         assertThat(instructor.open(part + "/settings").path()).isEqualTo(page + "/settings");
         assertThat(instructor.open(page).text()).contains("build (55%)", "incident 3 (15%)", "0 below passing");
-        instructor.press("Release grades…").press("Release grades for 1 assignment");
+        assertThat(instructor.press("Release grades…").text())
+                .contains("1 learner will get 0 points for the parts")
+                .doesNotContain("no grade yet");
+        instructor.press("Release grades for 1 assignment");
         assertThat(instructor.text()).contains("1 below passing", "grades released");
         assertThat(learner.open("/grades").text())
                 .contains("Not passed: the build did not pass", "did not run on a node of a running cluster.");

@@ -14,8 +14,10 @@ import java.util.Optional;
 /// @param missing get 0 points
 /// @param without have no grade yet
 /// @param waiting have a grade with ungraded answers or an unfinished check
+/// @param incomplete are in a sitting of a final exam, and have not started all its parts
 /// @param exam empty unless the assignment is an exam
-record ReleaseEffects(long graded, long missing, long without, long waiting, Optional<ExamStatus> exam) {
+record ReleaseEffects(
+        long graded, long missing, long without, long waiting, long incomplete, Optional<ExamStatus> exam) {
 
     private static final String SEEN = ", the score for each check, your comments and reasons, and the change history.";
     private static final String NAMES = " Learner names will be shown in the grading queue.";
@@ -32,11 +34,20 @@ record ReleaseEffects(long graded, long missing, long without, long waiting, Opt
         long missing = statuses.stream()
                 .filter(status -> status.countsAsZero() || (exam.isPresent() && status == GradeCell.Status.NOT_DUE))
                 .count();
+        long firstSittings = grades.stream()
+                .filter(grade -> grade.row().learner().isIn() && grade.status() == GradeCell.Status.IN_PROGRESS)
+                .filter(grade -> grade.parts().stream().anyMatch(part -> part.status() == GradeCell.Status.NOT_DUE))
+                .count();
+        long laterSittings = exam.stream()
+                .flatMap(status -> status.learners().stream())
+                .filter(learner -> learner.retaking() && learner.canStart())
+                .count();
         return new ReleaseEffects(
                 graded,
                 missing,
-                statuses.size() - graded - missing,
+                statuses.size() - graded - missing - firstSittings,
                 Collections.frequency(statuses, GradeCell.Status.TO_GRADE),
+                firstSittings + laterSittings,
                 exam);
     }
 
@@ -52,6 +63,7 @@ record ReleaseEffects(long graded, long missing, long without, long waiting, Opt
 
     private String unfinished() {
         return sentence(missing, " will get 0 points for missing or overdue work.")
+                + sentence(incomplete, " will get 0 points for the parts of their sitting that they have not started.")
                 + sentence(without, (without == 1 ? " has" : " have") + " no grade yet.")
                 + sentence(
                         waiting,
