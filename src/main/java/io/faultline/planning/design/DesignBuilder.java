@@ -215,6 +215,10 @@ final class DesignBuilder {
                                     .orElse(0),
                             mostNodes()));
         }
+        if (stretched && !stated.has(SECOND_SITE_HOSTS)) {
+            // Both sites are assumed to have the same number of hosts, so it must suffice for the smaller ones.
+            usualHosts = enoughHosts(stated.get(SECOND_SITE_HOST_MEMORY), usualHosts, 0);
+        }
         int primary = values.resolve(
                 HOSTS,
                 stated.get(SECOND_SITE_HOSTS)

@@ -42,6 +42,7 @@ class VerdictPropertiesTest {
                 "replaced-hosts",
                 "stretch-cluster-with-planned-move",
                 "stretch-cluster-with-other-cores",
+                "stretch-cluster-with-smaller-second-site",
                 "single-node-pool",
                 "one-more-setting",
                 "raw-capacity-limit",
