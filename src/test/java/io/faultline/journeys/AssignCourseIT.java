@@ -16,7 +16,7 @@ class AssignCourseIT extends Journey {
 
     @Test
     void aDoubleClickAssignsTheCourseOnce() {
-        ProblemGuard.allowNotifications("assignments were created in");
+        ProblemGuard.allowNotifications("assignments were created in", "was assigned to");
         String classUrl = Desk.createClass(page, "Whole course");
         go(page, classUrl + "/assignments/new?course");
         page.getByText("Change selection").click();
