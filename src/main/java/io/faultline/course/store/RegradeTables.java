@@ -106,7 +106,7 @@ public final class RegradeTables {
         sql.sql("""
                 select t.attempt_id, j.kind, j.awarded, j.excluded
                 from regrade_job j join assigned_attempt t on t.assignment_id = j.assignment_id
-                where j.assignment_id = :id and j.lasting and t.judged_by is null
+                where j.assignment_id = :id and t.assignment_id = :id and j.lasting and t.judged_by is null
                 and j.id = (select max(k.id) from regrade_job k where k.assignment_id = :id and k.state = 'PUBLISHED'
                     and not exists (select 1 from regrade_row r where r.job_id = k.id and r.attempt_id = t.attempt_id))
                 """).param("id", id.value()).query(row -> {
