@@ -103,6 +103,7 @@ public final class RegradeTables {
     /// Returns, for each attempt that no regrade has changed, the policy of the last regrade before its submission.
     public Map<AttemptId, RegradePolicy> lastingPolicies(AssignmentId id) {
         var policies = new LinkedHashMap<AttemptId, RegradePolicy>();
+        // The join implies the condition on t.assignment_id, but H2 is slower without it.
         sql.sql("""
                 select t.attempt_id, j.kind, j.awarded, j.excluded
                 from regrade_job j join assigned_attempt t on t.assignment_id = j.assignment_id
