@@ -56,11 +56,13 @@
     <spotless.version>3.12.0</spotless.version>
     <palantir.version>2.103.0</palantir.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- JUnit tags that the tests leave out; the quick test run sets "long". -->
+    <!-- JUnit tags that the tests leave out; the quick test run sets "long", and the full one "exhaustive". -->
     <excludedGroups>nothing</excludedGroups>
     <essential.tags>essential | !(long | browser | packaged)</essential.tags>
     <!-- With C1 alone the code cache would be 48 MB, which the tests overflow. Huge pages exist on Linux only. -->
     <test.jvm.options>-ea -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Xms1500m -XX:NewSize=700m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED -Dvaadin.devmode.componentTracker.enabled=false</test.jvm.options>
+    <!-- The JVMs of the remaining tests run long enough to gain from optimizing their hottest methods. -->
+    <test.optimizer.options>-XX:TieredStopAtLevel=4 -XX:ReservedCodeCacheSize=512m -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800</test.optimizer.options>
     <!-- The launcher passes the last release, so that only files changed since then are formatted. -->
     <faultline.formatted>NONE</faultline.formatted>
     <!-- The build directory; `dev` and `test NAME` have their own. -->
@@ -772,6 +774,7 @@ To use Maven directly, set JAVA_HOME to that JDK. A downloaded one is in ${user.
                 <include>**/*Test.java, **/*Tests.java, **/*IT.java</include>
               </includes>
               <groups>!(${essential.tags})</groups>
+              <argLine>${test.jvm.options} ${test.optimizer.options}</argLine>
               <reportNameSuffix>full</reportNameSuffix>
             </configuration>
           </execution>

@@ -39,7 +39,7 @@ public final class Launcher {
                                 the format check, and the linters on changed files
                   [--full]                                then all other tests, until a tier fails; the default if CI is set
                   [--keep-going]                          with --full: run the later tiers after a failure too
-                  [--exhaustive]                          as --full, with every variant of each sweep
+                  [--exhaustive]                          as --full, with the slowest tests and every variant of each sweep
                   [--quick]                               only the short unit tests, and the linters on changed files
                   [--failed]                              repeat the classes and checks that failed and have not passed since
               test NAME...      compile what changed and run these classes; NAME#METHOD runs one method

@@ -198,7 +198,11 @@ final class TestRun {
         }
         training.join();
         if (mayContinue()) {
-            runTests("remaining", List.of("surefire:test@remaining"));
+            runTests(
+                    "remaining",
+                    plan.exhaustive()
+                            ? List.of("surefire:test@remaining")
+                            : List.of("surefire:test@remaining", "-DexcludedGroups=exhaustive"));
         }
     }
 

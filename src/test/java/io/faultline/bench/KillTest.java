@@ -11,7 +11,7 @@ class KillTest {
 
     @Test
     void noAcknowledgedLineIsLostInKillsUnderLoad() throws Exception {
-        KillBench.Result result = KillBench.run(Sweep.of(2, 4));
+        KillBench.Result result = KillBench.run(Sweep.of(1, 4));
         assertThat(result.lost()).isEmpty();
         assertThat(result.acknowledged()).isGreaterThan(Sweep.of(50, 100));
     }

@@ -66,6 +66,7 @@ class RewordedRulesTest {
 
     @Test
     @Tag("long")
+    @Tag("exhaustive")
     void onlyTextsChange(@TempDir Path scratch) throws Exception {
         for (String name : RuleLibrary.names(Path.of("rules"))) {
             Path copy = scratch.resolve("rules/" + name + ".drl");

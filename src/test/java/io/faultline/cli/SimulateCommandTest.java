@@ -78,6 +78,7 @@ final class SimulateCommandTest {
     /// What it prints here would not fit into the memory that it has.
     @Test
     @Tag("long")
+    @Tag("exhaustive")
     void whatIsPrintedIsNotKept() throws Exception {
         String vms = IntStream.range(0, 2_000)
                 .mapToObj(i -> "  - { name: VM" + i + ", on: HV01, memory: 64MB, disk: 1GB }\n")

@@ -35,6 +35,7 @@ class EffectPropertyTest {
     private static final List<String> SITUATIONS = readSituations();
 
     @Test
+    @Tag("exhaustive")
     void aParameterHasAnEffectOrSaysThatItHasNone() {
         Map<String, String> silent = new TreeMap<>();
         int checked = 0;

@@ -29,6 +29,7 @@ class LargeFabricScriptsTest {
                 "Get-VM | Format-List *; 8000",
                 "Get-VM | Stop-VM; 8000",
             })
+    @Tag("exhaustive")
     void aReportOn8000VmsIsWithinTheLimits(String script) {
         CountingHost host = new CountingHost();
 

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class DemoIT extends Journey {
     }
 
     @Test
+    @Tag("exhaustive")
     void printedLinksOpenTheGradebookTheWorkshopAndALearnersWork() {
         page.navigate(link("Gradebook"));
         checkGrades("01", "100 100 In progress");

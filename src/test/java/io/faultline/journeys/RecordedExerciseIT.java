@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An instructor makes a troubleshooting exercise without YAML, and a learner takes it.
+@Tag("exhaustive")
 class RecordedExerciseIT extends Journey {
 
     private static final IsVisibleOptions SLOW = new IsVisibleOptions().setTimeout(90_000);

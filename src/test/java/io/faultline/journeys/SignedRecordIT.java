@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class SignedRecordIT extends Journey {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 12})
+    @Tag("exhaustive")
     void aLargerDesignTakesMorePagesAndLosesNothing(int tiers) {
         String name = tiers == 0 ? "Contoso" : "W".repeat(90);
         String workloads = IntStream.range(0, tiers)

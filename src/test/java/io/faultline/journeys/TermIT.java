@@ -25,12 +25,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The instructor's journey: a whole term with two instructors and three learners. Ana and Bo come from a learning
 /// platform, and Cy from an imported list. `RosterExamFlowTest` has the parts that need no browser.
+@Tag("exhaustive")
 class TermIT extends Journey {
 
     private static final double SLOW_MILLIS = 60_000;

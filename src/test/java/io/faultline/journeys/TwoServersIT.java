@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class TwoServersIT extends Journey {
 
     @Test
     @Order(1)
+    @Tag("exhaustive")
     void announcementsHelpRequestsAndAnswersCrossServers() {
         Desk.signInAgain(page, servers.getFirst());
         new ClassLeading(page).run(servers.getFirst(), servers.getLast());

@@ -40,6 +40,7 @@ class ArchiveCacheIT {
     }
 
     @Test
+    @Tag("exhaustive")
     void aCacheIsUsedOnlyWhileItIsCompleteCurrentAndPrivate() throws Exception {
         Process other = script("prepare", "simulate").redirectErrorStream(true).start();
         String output = Programs.capture(script("prepare", "simulate")).output()

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Both archives, unpacked in a folder with a space in its name and started by their own script.
 @Tag("packaged")
+@Tag("exhaustive")
 class DistributionIT {
     private static List<Path> archives = List.of();
 

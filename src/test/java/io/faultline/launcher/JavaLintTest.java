@@ -23,6 +23,7 @@ class JavaLintTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void errorsInBaselineFilesPassEvenAfterAMoveAndAQuickRunChecksALaterChange() throws Exception {
         project.writeBaseline("src/main/java/a/Old.java", "src/main/java/a/Moved.java");
         writeClass("main", "a", "Old", ERROR);

@@ -2,6 +2,7 @@ package io.faultline.lti;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.Sweep;
 import io.faultline.account.person.Person;
 import io.faultline.course.CourseRoom;
 import io.faultline.course.administration.Undo;
@@ -84,7 +85,8 @@ class CourseTotalTest {
             platform.behaveAsCanvas();
         }
         lti.addActivity(exam);
-        runTerm(200);
+        int learners = Sweep.of(50, 200);
+        runTerm(learners);
         lti.addActivity(practice);
         room.assignments.changeWeights(classId, Map.of(homework.id(), new BigDecimal("3.5")));
         publish();
@@ -94,7 +96,7 @@ class CourseTotalTest {
                         .flatMap(row -> row.cells().getLast().outcome().stream())
                         .distinct())
                 .hasSize(4);
-        assertThat(platformTotals()).hasSize(200).isEqualTo(ourTotals());
+        assertThat(platformTotals()).hasSize(learners).isEqualTo(ourTotals());
         assertThat(canvas ? canvasFileTotals() : moodleFileTotals()).isEqualTo(ourTotals());
         assertThat(lti.services.columnLabels()).containsExactlyInAnyOrder("Practice", "Homework", "Final exam");
     }

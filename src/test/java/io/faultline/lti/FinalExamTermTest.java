@@ -80,7 +80,7 @@ class FinalExamTermTest {
     private Random random = new Random(0);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Sweep.of(2, 12));
+        return LongStream.rangeClosed(1, Sweep.of(1, 12));
     }
 
     @AfterEach

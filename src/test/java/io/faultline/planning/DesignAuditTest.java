@@ -30,7 +30,7 @@ class DesignAuditTest {
 
     @Test
     void everyPassingDesignHasEnoughAndLittleMore() {
-        int customers = Sweep.of(24, 150);
+        int customers = Sweep.of(4, 150);
         var audit = new DesignAudit(new InProcessProduct());
 
         // Customer 275 has groups with different frequencies, of which one has an estimated share of the writes.

@@ -43,7 +43,7 @@ class AppendedDamageTest {
             }
         }
         assertThat(tests).hasSizeGreaterThan(500);
-        return Sweep.every(5, tests).stream();
+        return Sweep.every(11, tests).stream();
     }
 
     private static boolean isAccepted(Stage stage, Damage damage) {

@@ -61,7 +61,7 @@ class CoreLabOutageTest {
                 .map(vm -> vm.id().title())
                 .toList();
         assertThat(all).isNotEmpty();
-        for (String name : Sweep.every(4, all)) {
+        for (String name : Sweep.every(7, all)) {
             LabRun run = reach(id, step);
             FabricState before = run.stage().state();
             Vm vm = online(before)

@@ -57,6 +57,10 @@ class FinalExamCustomersTest {
         return LABS.course().finalExam().orElseThrow().customers();
     }
 
+    static List<String> someCustomers() {
+        return Sweep.every(3, customers());
+    }
+
     @Test
     void seedsDrawSixCustomersAboutEquallyOftenAndAStoredSeriesDrawsTheSame() {
         Lab stored = LabLibrary.kept(SERIES.id(), SERIES.source().files());
@@ -248,7 +252,7 @@ class FinalExamCustomersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("customers")
+    @MethodSource("someCustomers")
     void failedBuildsRankByTheirRequirementsAndOneMistakeCostsOnce(String customer) {
         long seed = seedsOf(customer).findFirst().orElseThrow();
         List<Move> moves = golden(customer).moves();
@@ -287,7 +291,7 @@ class FinalExamCustomersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("customers")
+    @MethodSource("someCustomers")
     void damageThatFailsATestIsNotChargedAgain(String customer) {
         long seed = seedsOf(customer).findFirst().orElseThrow();
         Supplier<LabRun> reference = () -> LabRun.of(Play.of(SERIES, seed, Mode.EXAM), golden(customer), _ -> {});

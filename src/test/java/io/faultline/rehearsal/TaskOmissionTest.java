@@ -25,7 +25,7 @@ class TaskOmissionTest {
     @TestFactory
     Stream<DynamicTest> leavingOutATaskLosesExactlyItsDeclaredDependents() {
         List<Long> seeds = LongStream.rangeClosed(1, Sweep.of(1, 6)).boxed().toList();
-        return LABS.ids().stream()
+        return Sweep.every(3, LABS.ids()).stream()
                 .map(id -> dynamicTest(id, () -> {
                     Lab lab = LABS.lab(id);
                     var findings = new Findings(LABS.folder(id));

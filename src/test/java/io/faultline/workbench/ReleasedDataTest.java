@@ -47,6 +47,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ebed8a7", "7fa49ae5", "e50a3426", "970fdef4", "e8628018", "fbf2b5cb", "1bddadd6"})
+    @Tag("exhaustive")
     void attemptsOfBuildsBetweenReleasesResume(String commit) throws IOException {
         check(new ReleasedDatabase(commit + "/data/labs"));
     }

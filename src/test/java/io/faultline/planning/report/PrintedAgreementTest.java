@@ -50,7 +50,7 @@ class PrintedAgreementTest {
     private final SoftAssertions softly = new SoftAssertions();
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Sweep.of(20, 200));
+        return LongStream.rangeClosed(1, Sweep.of(10, 200));
     }
 
     @ParameterizedTest

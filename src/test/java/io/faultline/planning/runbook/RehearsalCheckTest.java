@@ -2,6 +2,7 @@ package io.faultline.planning.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.Sweep;
 import io.faultline.kernel.SimTime;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording;
 import io.faultline.planning.runbook.rehearse.ProcedureRecording.RecordedScript;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,8 +32,12 @@ class RehearsalCheckTest {
     private static final String RESTART = "Restart-Computer HV01 -Force -Wait; Start-Sleep 300";
     private static final String RESUME = "Resume-ClusterNode HV01";
 
+    static List<ExampleRunbook> examples() {
+        return Sweep.every(2, List.of(ExampleRunbook.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("examples")
     void everyProcedureFailsUntilItsStepsHaveRun(ExampleRunbook example) {
         var softly = new SoftAssertions();
         for (RunbookProcedure procedure : example.runbook().procedures()) {

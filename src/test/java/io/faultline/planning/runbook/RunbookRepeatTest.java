@@ -31,7 +31,7 @@ class RunbookRepeatTest {
     private static final String SHUT_DOWN = "Hyper-V\\Stop-VM -VM $vm";
 
     static Stream<Named<RunbookPlan>> plans() {
-        Stream<Named<RunbookPlan>> examples = Stream.of(ExampleRunbook.values())
+        Stream<Named<RunbookPlan>> examples = Sweep.every(2, List.of(ExampleRunbook.values())).stream()
                 .map(example -> Named.of(example.name(), RunbookOperator.plan(example.scenario())));
         Stream<Named<RunbookPlan>> seeded = LongStream.rangeClosed(1, Sweep.of(1, 12))
                 .boxed()

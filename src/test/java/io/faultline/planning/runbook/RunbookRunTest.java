@@ -77,7 +77,7 @@ class RunbookRunTest {
         }
         // Its SAN has an unknown size, and its VMs write 100 GB during the initial replication.
         scenarios.add(RandomInventories.scenario(30));
-        for (long seed = 1; seed <= Sweep.of(10, 60); seed++) {
+        for (long seed = 1; seed <= Sweep.of(4, 60); seed++) {
             scenarios.addAll(List.of(
                     Scenario.of("test.yaml", RandomScenarios.small(seed)),
                     RandomInventories.scenario(seed),

@@ -31,7 +31,7 @@ class ArchitecturePropertiesTest {
     private static final List<String> RTOS = List.of("3m", "10m", "30m", "2h", "8h", "3d");
 
     static LongStream seeds() {
-        return LongStream.range(0, Sweep.of(10, 150));
+        return LongStream.range(0, Sweep.of(5, 150));
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// `bench designs` checks the same properties on 3,000 scenarios and on ten of full size.
 @Tag("long")
 class DesignPropertiesTest {
-    private static final int SCENARIOS = Sweep.of(25, 100);
+    private static final int SCENARIOS = Sweep.of(15, 100);
     private static final Map<Need, Technology> RARE_NEEDS = Map.of(
             Need.NO_EXTERNAL_SAN, Technology.STORAGE_SPACES_DIRECT,
             Need.STORAGE_MOVE_WITHOUT_DOWNTIME, Technology.STORAGE_LIVE_MIGRATION);

@@ -89,7 +89,7 @@ class OfferedActionsTest {
     }
 
     static Stream<String> labs() {
-        return LABS.ids().stream().filter(id -> LABS.lab(id).hasFabric());
+        return Sweep.every(2, LABS.ids()).stream().filter(id -> LABS.lab(id).hasFabric());
     }
 
     @ParameterizedTest

@@ -81,7 +81,7 @@ class ErringLearnerTest {
                 }
             }
         }
-        return Sweep.every(31, all).stream();
+        return Sweep.every(61, all).stream();
     }
 
     @ParameterizedTest
