@@ -36,7 +36,7 @@ set "OPTIONS=cli.options"
 set "CACHE="
 if "%~1"=="run" set "OPTIONS=server.options"
 if "%~1"=="run" set "CACHE=run"
-for %%C in (advise what-if incident lint) do if "%~1"=="%%C" set "CACHE=advise"
+for %%C in (advise audit what-if incident lint) do if "%~1"=="%%C" set "CACHE=advise"
 for %%C in (simulate import backup restore new-database password move-to-postgresql) do if "%~1"=="%%C" set "CACHE=simulate"
 rem APP is the folder of the extracted jar and its startup caches; CacheFolder describes it.
 if "%TOOL%"=="javac" goto checkout

@@ -10,7 +10,7 @@ reports:
     facts:
       - DesignPolicy: { headroomPercent: 20 }
       - VolumeSpace: { freePercent: 19.9 }
-    state: warning
+    state: failed
     says: 'the policy requires'
   - case: nearly full without a policy
     facts:
@@ -24,11 +24,12 @@ reports:
       - VolumeSpace: { freePercent: 0 }
     state: warning
     says: 'leave only'
-silent:
   - case: at the policy's headroom
     facts:
       - DesignPolicy: { headroomPercent: 20 }
       - VolumeSpace: { freePercent: 20 }
+    state: passed
+silent:
   - case: at the warning level
     facts:
       - DesignPolicy: {}

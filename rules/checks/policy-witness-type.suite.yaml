@@ -20,6 +20,16 @@ reports:
       - DesignPolicy: { allowCloudServices: no }
       - QuorumVotes: { witness: witness }
     state: question
+  - case: not known whether there is one
+    facts:
+      - DesignPolicy: { allowCloudServices: yes, witnessTypes: [disk witness] }
+      - QuorumVotes: { hasWitness: unknown }
+    state: not checked
+  - case: no witness
+    facts:
+      - DesignPolicy: { allowCloudServices: yes, witnessTypes: [disk witness] }
+      - QuorumVotes: { hasWitness: no }
+    state: passed
 silent:
   - case: no policy
     facts:

@@ -8,10 +8,21 @@ import java.util.Optional;
 /// @param rule    the rule ID
 /// @param reason  one line; empty if none was given
 /// @param expires the last day on which the rule is disabled
-public record RuleExemption(String rule, String reason, Optional<LocalDate> expires) {
+/// @param cluster the only cluster of an inventory for which it is disabled; empty for any
+public record RuleExemption(String rule, String reason, Optional<LocalDate> expires, String cluster) {
 
     public RuleExemption {
         reason = reason.replaceAll("\\s+", " ").strip();
+        cluster = cluster.strip();
+    }
+
+    public RuleExemption(String rule, String reason, Optional<LocalDate> expires) {
+        this(rule, reason, expires, "");
+    }
+
+    /// Returns whether another exemption is for the same rule and cluster.
+    public boolean hasSameScope(RuleExemption other) {
+        return rule.equals(other.rule) && cluster.equalsIgnoreCase(other.cluster);
     }
 
     /// Returns an exemption without a reason or an expiry date.

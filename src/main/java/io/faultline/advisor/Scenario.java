@@ -121,10 +121,32 @@ public record Scenario(
     /// Returns the sorted IDs of the rules that are disabled on the assessment date.
     public List<String> off() {
         return exemptions.stream()
-                .filter(exemption -> exemption.isInForce(assessmentDate))
+                .filter(exemption -> exemption.cluster().isEmpty() && exemption.isInForce(assessmentDate))
                 .map(RuleExemption::rule)
                 .distinct()
                 .toList();
+    }
+
+    /// Returns the scenario for one cluster: the exceptions for that cluster apply, and those for others are left out.
+    ///
+    /// @param cluster empty without an inventory
+    public Scenario forCluster(String cluster) {
+        return withExemptions(exemptions.stream()
+                .filter(entry -> entry.cluster().isEmpty() || entry.cluster().equalsIgnoreCase(cluster))
+                .map(entry -> new RuleExemption(entry.rule(), entry.reason(), entry.expires()))
+                .toList());
+    }
+
+    /// Returns the policy that designs are sized for, which lacks the spare hosts and situations that are waived.
+    public OrganizationPolicy enforcedPolicy() {
+        return exemptions.isEmpty() ? policy : policy.withoutLimitsOf(off());
+    }
+
+    /// Adds exceptions, which replace those for the same rule and cluster.
+    public Scenario withAddedExemptions(List<RuleExemption> added) {
+        Stream<RuleExemption> kept =
+                exemptions.stream().filter(old -> added.stream().noneMatch(old::hasSameScope));
+        return withExemptions(Stream.concat(kept, added.stream()).toList());
     }
 
     /// Disables exactly these rules. A rule that stays disabled keeps its reason and expiry date, and expired
@@ -133,7 +155,8 @@ public record Scenario(
         List<String> disabled = off();
         return withExemptions(Stream.concat(
                         exemptions.stream()
-                                .filter(entry -> entry.isInForce(assessmentDate) == ids.contains(entry.rule())),
+                                .filter(entry -> !entry.cluster().isEmpty()
+                                        || entry.isInForce(assessmentDate) == ids.contains(entry.rule())),
                         ids.stream().filter(id -> !disabled.contains(id)).map(RuleExemption::of))
                 .toList());
     }
@@ -259,7 +282,7 @@ public record Scenario(
     public List<String> warnings() {
         List<String> disabled = off();
         Stream<String> expired = exemptions.stream()
-                .filter(exemption -> !disabled.contains(exemption.rule()))
+                .filter(exemption -> exemption.cluster().isEmpty() && !disabled.contains(exemption.rule()))
                 .map(exemption -> "The exception for " + exemption.rule() + " expired on "
                         + exemption.expires().orElseThrow() + ", so the rule applies again.");
         return Stream.of(

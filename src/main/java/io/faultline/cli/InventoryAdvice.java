@@ -4,6 +4,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Workload;
+import io.faultline.planning.assessment.current.CurrentCompliance;
 import io.faultline.planning.assessment.current.SizingFigures;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentOptions;
@@ -12,7 +13,9 @@ import io.faultline.planning.environment.TierMatcher;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.report.json.AssessmentJson;
+import io.faultline.planning.report.json.ComplianceJson;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.search.Assessor;
@@ -32,8 +35,8 @@ record InventoryAdvice(
         Inventory inventory,
         Environment environment,
         List<SizingFigure> figures,
-
         AnalysisSubject current,
+        PolicyCompliance compliance,
         ProductLimits limits) {
 
     /// @param problem why the subject cannot be simulated; otherwise empty
@@ -59,8 +62,13 @@ record InventoryAdvice(
         environment.warnings().forEach(Answers::warn);
         environment.assumptions().forEach(assumption -> System.err.println("Assumption: " + assumption));
         AnalysisSubject current = AnalysisSubject.current(environment, advisor);
+        var assessor = new Assessor(advisor);
+        PolicyCompliance compliance = CurrentCompliance.of(
+                environment,
+                clusters.volumeBytes(options.cluster().isEmpty() ? names.getFirst() : options.cluster()),
+                assessor);
         return new InventoryAdvice(
-                inventory, environment, SizingFigures.of(environment, new Assessor(advisor)), current, limits);
+                inventory, environment, SizingFigures.of(environment, assessor), current, compliance, limits);
     }
 
     /// Without `match` a workload would have no VMs, and its requirements would go unchecked.
@@ -104,7 +112,8 @@ record InventoryAdvice(
                 Optional.of(current.assessed()),
                 simulate ? sweep(current).results() : List.of(),
                 design.failures(),
-                EnvironmentFindings.ONE_CLUSTER);
+                EnvironmentFindings.ONE_CLUSTER,
+                compliance);
     }
 
     /// Simulates the failure of each host, storage system and site of a design.
@@ -119,6 +128,7 @@ record InventoryAdvice(
         ObjectNode node = EnvironmentJson.of(environment, figures);
         Sweep today = sweeps.isEmpty() ? new Sweep(List.of(), "") : sweep(current);
         node.set("currentDesign", AssessmentJson.design(current.assessed().withSweep(today.results())));
+        ComplianceJson.addTo(node, compliance);
         if (!sweeps.isEmpty()) {
             node.set("current", EnvironmentJson.of(today));
             ArrayNode array = node.putArray("designs");

@@ -27,8 +27,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/// Reads the inventory files and folders that a command names, with the options that `import` and `advise` share.
-final class InventoryFiles {
+/// Reads the inventory files and folders that a command names, with the options that `import`, `advise` and `audit`
+/// share.
+public final class InventoryFiles {
 
     private static final Pattern IN_FOLDER = Pattern.compile("(?i)(?!\\.|~\\$).*\\.(csv|tsv|txt|json|xlsx|xlsm|zip)");
 
@@ -60,7 +61,7 @@ final class InventoryFiles {
     /// Reads an inventory and prints its notes, the warnings last.
     ///
     /// @throws ProblemException if a path does not exist or nothing can be imported
-    Inventory read(List<Path> paths) {
+    public Inventory read(List<Path> paths) {
         ImportResult result = InventoryReader.open(load(paths), sheet, table -> changes(table, columns))
                 .result();
         Inventory inventory = oneVmPerRow ? result.confirmed() : result.checked();

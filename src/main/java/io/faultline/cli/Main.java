@@ -1,5 +1,6 @@
 package io.faultline.cli;
 
+import io.faultline.cli.audit.AuditCommand;
 import io.faultline.cli.output.StandardOutput;
 import io.faultline.cli.whatif.WhatIfCommand;
 import io.faultline.source.Excerpt;
@@ -34,6 +35,7 @@ public final class Main {
             ImportCommand.class,
             SimulateCommand.class,
             AdviseCommand.class,
+            AuditCommand.class,
             WhatIfCommand.class,
             LintCommand.class,
             IncidentCommand.class,

@@ -35,6 +35,7 @@
             "planning.inventory :: reader",
             "planning.environment",
             "planning.environment :: migration",
+            "planning.assessment :: compliance",
             "planning.assessment :: current",
             "planning.search",
             "planning.simulation",

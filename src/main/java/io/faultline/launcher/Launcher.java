@@ -28,6 +28,7 @@ public final class Launcher {
               import FILE...    print the blueprint of an inventory, such as an RVTools workbook
               simulate FILE     run a script on a blueprint and print one JSON line per event
               advise FILE       print the recommendation for a scenario as JSON
+              audit --policy FILE INVENTORY...            check existing clusters against a policy
               what-if TOPIC     answer one question on processors (cpu), quorum, or RPO and RTO (recovery)
               incident [CAUSE]  list the causes of incidents, or play or check one
               lint [LAB...]     check labs against their reference and wrong solutions

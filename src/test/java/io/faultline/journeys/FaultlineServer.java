@@ -45,7 +45,7 @@ public final class FaultlineServer implements AutoCloseable {
     static List<String> jvm(String command) {
         String name = switch (command) {
             case "run" -> "run";
-            case "advise", "what-if", "incident", "lint" -> "advise";
+            case "advise", "audit", "what-if", "incident", "lint" -> "advise";
             default -> "simulate";
         };
         var all = new ArrayList<>(List.of(

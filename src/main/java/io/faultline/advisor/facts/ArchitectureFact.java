@@ -51,6 +51,11 @@ public final class ArchitectureFact {
             @Figure("VMs that wait for a replacement host") int waitingVms)
             implements DesignFact {}
 
+    /// An architecture that a design contains. A cluster on S2D with Replica contains two.
+    ///
+    /// Present if the policy forbids any architecture.
+    public record ArchitectureUse(@Figure("Architecture") String architecture) implements DesignFact {}
+
     /// The headroom that new hardware gets.
     ///
     /// Present unless the policy states a headroom.

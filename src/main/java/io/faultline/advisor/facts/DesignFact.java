@@ -10,6 +10,8 @@ public sealed interface DesignFact extends DescribedFact
         permits DesignLimits,
                 DesignThresholds,
                 DesignPolicy,
+                DesignPolicy.PolicyRequirement,
+                ArchitectureFact.ArchitectureUse,
                 ArchitectureFact.ArchitectureOption,
                 ArchitectureFact.DefaultHeadroom,
                 ArchitectureFact.OrderedHosts,

@@ -1,5 +1,7 @@
 package io.faultline.advisor.facts;
 
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.figure.Figure;
 import java.util.List;
 
@@ -23,5 +25,36 @@ public record DesignPolicy(
         List<String> witnessTypes,
 
         @Figure(value = "Permitted resiliency types", optional = true)
-        List<String> resiliencyTypes)
-        implements DesignFact {}
+        List<String> resiliencyTypes,
+
+        @Figure(value = "Forbidden architectures", sparse = true)
+        List<String> forbiddenArchitectures,
+
+        @Figure(value = "Fewest S2D nodes by policy", sparse = true)
+        int minimumS2dNodes,
+
+        @Figure(value = "Longest round trip by policy", sparse = true)
+        long maximumRoundTripMicros)
+        implements DesignFact {
+
+    /// A situation that the policy requires, and how the design recovers from it at worst.
+    ///
+    /// Present in the compliance table, for each situation under the policy's `needs`.
+    public record PolicyRequirement(
+            @Figure("Requirement") Need need,
+            @Figure("A technology protects every VM") Told covered,
+
+            @Figure(value = "First failed check", traced = false)
+            String obstacle,
+
+            @Figure(value = "First open question", traced = false)
+            String question,
+
+            @Figure("RPO specified") boolean hasRpo,
+            @Figure("RPO") long rpoSeconds,
+            @Figure("Expected data loss") long dataLossSeconds,
+            @Figure("RTO specified") boolean hasRto,
+            @Figure("RTO") long rtoSeconds,
+            @Figure("Expected downtime") long downtimeSeconds)
+            implements DesignFact {}
+}

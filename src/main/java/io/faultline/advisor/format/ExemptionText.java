@@ -6,7 +6,7 @@ import io.faultline.source.YamlNode;
 import java.util.List;
 
 /// Reads and writes the `off:` list of scenarios and policy files.
-final class ExemptionText {
+public final class ExemptionText {
 
     private static final int MOST_ENTRIES = 1_000;
 
@@ -25,11 +25,12 @@ final class ExemptionText {
         if (!node.isMap()) {
             return RuleExemption.of(id(node));
         }
-        node.onlyKeys("rule", "reason", "expires");
+        node.onlyKeys("rule", "cluster", "reason", "expires");
         return new RuleExemption(
                 id(node.required("rule")),
                 node.optional("reason").map(YamlNode::text).orElse(""),
-                node.optional("expires").flatMap(IsoDate::read));
+                node.optional("expires").flatMap(IsoDate::read),
+                node.optional("cluster").map(YamlNode::text).orElse(""));
     }
 
     private static String id(YamlNode node) {
@@ -41,7 +42,7 @@ final class ExemptionText {
     }
 
     /// Returns the key with its entries; empty text if there are none.
-    static String write(List<RuleExemption> exemptions) {
+    public static String write(List<RuleExemption> exemptions) {
         if (exemptions.isEmpty()) {
             return "";
         }
@@ -52,7 +53,8 @@ final class ExemptionText {
     }
 
     private static String text(RuleExemption exemption) {
-        String details = (exemption.reason().isEmpty() ? "" : ", reason: " + ScenarioText.quoted(exemption.reason()))
+        String details = (exemption.cluster().isEmpty() ? "" : ", cluster: " + ScenarioText.quoted(exemption.cluster()))
+                + (exemption.reason().isEmpty() ? "" : ", reason: " + ScenarioText.quoted(exemption.reason()))
                 + exemption.expires().map(date -> ", expires: " + date).orElse("");
         return details.isEmpty() ? exemption.rule() : "{ rule: " + exemption.rule() + details + " }";
     }

@@ -1,13 +1,21 @@
 package io.faultline.advisor.format;
 
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.FieldType;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.source.Yaml;
 import io.faultline.source.YamlNode;
 import io.faultline.spaces.Resiliency;
+import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -21,7 +29,7 @@ public final class OrganizationPolicyReader {
     public record PolicyFile(OrganizationPolicy policy, List<RuleExemption> exemptions) {}
 
     static final String FORMAT = "faultline/policy/1";
-    static final List<String> KEYS = List.of(
+    public static final List<String> KEYS = List.of(
             "name",
             "spareHosts",
             "headroomPercent",
@@ -31,10 +39,15 @@ public final class OrganizationPolicyReader {
             "requireSupportedWindows",
             "witnessTypes",
             "resiliencyTypes",
-            "preferredArchitectures");
+            "preferredArchitectures",
+            "forbiddenArchitectures",
+            "minimumS2dNodes",
+            "maximumRoundTrip",
+            "needs");
 
     private static final Pattern SPARE_HOSTS = Pattern.compile("(?:[Nn] ?\\+ ?)?([1-8])");
     private static final Pattern PERCENT = Pattern.compile("([1-8]?\\d|90) ?%?");
+    private static final Pattern NODES = Pattern.compile("([2-9]|1[0-6])");
     private static final Pattern RATIO = Pattern.compile("(\\d{1,2}(?:[.,]\\d{1,2})?)(?: ?: ?1)?");
 
     private OrganizationPolicyReader() {}
@@ -87,10 +100,45 @@ public final class OrganizationPolicyReader {
                 limit(node, "resiliencyTypes")
                         .map(types -> allowed(types, type -> type.oneOf(Resiliency.class)))
                         .orElse(List.of()),
-                limit(node, "preferredArchitectures")
-                        .map(names -> allowed(
-                                names, name -> name.oneOf(StandardArchitecture.class, StandardArchitecture::title)))
-                        .orElse(List.of()));
+                architectures(node, "preferredArchitectures"),
+                architectures(node, "forbiddenArchitectures"),
+                limit(node, "minimumS2dNodes").flatMap(OrganizationPolicyReader::minimumS2dNodes),
+                limit(node, "maximumRoundTrip")
+                        .map(ScenarioField.ROUND_TRIP.type().reader()),
+                limit(node, "needs").map(OrganizationPolicyReader::needs).orElse(Map.of()));
+    }
+
+    private static List<StandardArchitecture> architectures(YamlNode policy, String key) {
+        return limit(policy, key)
+                .map(names ->
+                        allowed(names, name -> name.oneOf(StandardArchitecture.class, StandardArchitecture::title)))
+                .orElse(List.of());
+    }
+
+    private static Map<Need, Demand> needs(YamlNode node) {
+        node.onlyKeys(
+                OrganizationPolicy.NEED_RULES.keySet().stream().map(Need::key).toList());
+        Map<Need, Demand> needs = new EnumMap<>(Need.class);
+        for (Need need : OrganizationPolicy.NEED_RULES.keySet()) {
+            limit(node, need.key()).ifPresent(value -> needs.put(need, demand(need, value)));
+        }
+        return needs;
+    }
+
+    /// Unlike a scenario, a policy cannot leave a value unknown.
+    private static Demand demand(Need need, YamlNode node) {
+        if (!node.isMap()) {
+            return Demand.of(need, Told.of(node.bool()));
+        }
+        node.onlyKeys("rpo", "rto");
+        return new Demand(need, Told.YES, target(node, "rpo"), target(node, "rto"));
+    }
+
+    private static Answer<Duration> target(YamlNode demand, String key) {
+        return limit(demand, key)
+                .map(FieldType.DURATION.reader())
+                .map(Answer::of)
+                .orElseGet(Answer::unknown);
     }
 
     /// A key without a value is an error, because skipping it would silently drop a limit.
@@ -120,6 +168,11 @@ public final class OrganizationPolicyReader {
                 node,
                 number(node, RATIO).map(Double::valueOf).filter(ratio -> ratio >= 0.1 && ratio <= 64),
                 "Use 0.1 to 64 vCPUs per core, such as 4 or 4:1.");
+    }
+
+    /// Reads a number of servers; anything else is reported on the node.
+    public static Optional<Integer> minimumS2dNodes(YamlNode node) {
+        return orReport(node, number(node, NODES).map(Integer::valueOf), "Use 2 to 16 nodes.");
     }
 
     private static Optional<String> number(YamlNode node, Pattern notation) {

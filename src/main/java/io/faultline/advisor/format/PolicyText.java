@@ -1,7 +1,10 @@
 package io.faultline.advisor.format;
 
+import io.faultline.advisor.Holdings;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.QuantityText;
+import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.ScenarioField;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,15 @@ import java.util.stream.Collectors;
 public final class PolicyText {
 
     private PolicyText() {}
+
+    /// Returns a policy file.
+    public static String file(OrganizationPolicy policy, List<RuleExemption> exemptions) {
+        var text = new StringBuilder("format: " + OrganizationPolicyReader.FORMAT + "\n");
+        values(policy)
+                .forEach((key, value) ->
+                        text.append(key).append(": ").append(value).append('\n'));
+        return text.append(ExemptionText.write(exemptions)).toString();
+    }
 
     /// Returns the YAML text of each value that is set, by key.
     public static Map<String, String> values(OrganizationPolicy policy) {
@@ -31,6 +43,15 @@ public final class PolicyText {
         putList(values, "witnessTypes", policy.witnessTypes());
         putList(values, "resiliencyTypes", policy.resiliencyTypes());
         putList(values, "preferredArchitectures", policy.preferredArchitectures());
+        putList(values, "forbiddenArchitectures", policy.forbiddenArchitectures());
+        policy.minimumS2dNodes().ifPresent(nodes -> values.put("minimumS2dNodes", nodes.toString()));
+        policy.maximumRoundTrip()
+                .flatMap(time ->
+                        Holdings.UNKNOWN.with(ScenarioField.ROUND_TRIP, time).text(ScenarioField.ROUND_TRIP))
+                .ifPresent(time -> values.put("maximumRoundTrip", time));
+        if (!policy.needs().isEmpty()) {
+            values.put("needs", "{ " + String.join(", ", ScenarioText.needs(policy.needs())) + " }");
+        }
         return values;
     }
 

@@ -56,6 +56,13 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
         return rule.contains("io.faultline.advisor.facts.");
     }
 
+    /// Returns whether the rule reads the policy, has its topic, or cites an internal document.
+    public boolean enforcesPolicy() {
+        return rule.contains("DesignPolicy")
+                || rule.contains("DesignTopic.POLICY")
+                || card.fact().startsWith(RuleCard.INTERNAL_SOURCE);
+    }
+
     /// Returns the design rule that decides this rule's subject, so that assessments ignore this one.
     public Optional<String> supersededBy() {
         return SUPERSEDED.matcher(rule).results().map(match -> match.group(1)).findFirst();

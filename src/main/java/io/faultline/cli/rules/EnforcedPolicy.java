@@ -1,12 +1,12 @@
 package io.faultline.cli.rules;
 
 import io.faultline.advisor.OrganizationPolicy;
-import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.PolicyText;
 import io.faultline.advisor.history.RuleHistory;
+import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.cli.Answers;
 import io.faultline.source.Problem;
@@ -79,8 +79,7 @@ record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) 
 
     private static boolean enforcesPolicy(String id, RuleLibrary library) {
         return Stream.concat(library.find(id).stream(), RuleHistory.portedTo(id).flatMap(library::find).stream())
-                .anyMatch(rule -> rule.rule().contains("DesignPolicy")
-                        || rule.card().fact().startsWith(RuleCard.INTERNAL_SOURCE));
+                .anyMatch(RuleFile::enforcesPolicy);
     }
 
     private static void warn(YamlNode node, String message, String suggestion) {

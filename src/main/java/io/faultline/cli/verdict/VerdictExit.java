@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param failOnDisplayed tests JSON's `displayedVerdict`
 public record VerdictExit(Optional<VerdictState> failOn, Optional<VerdictState> failOnDisplayed) {
 
-    private static final int VERDICT_REACHED = 3;
+    public static final int VERDICT_REACHED = 3;
 
     public static VerdictExit of(@Nullable String failOn, @Nullable String failOnDisplayed) {
         return new VerdictExit(read("--fail-on", failOn), read("--fail-on-displayed", failOnDisplayed));

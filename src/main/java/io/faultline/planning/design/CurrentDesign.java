@@ -14,6 +14,7 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.VmSettings.ExistingReplica;
 import io.faultline.planning.design.VmFigures.SizedVm;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +34,40 @@ public final class CurrentDesign {
     /// Builds the current state of a scenario whose layout is [ActualLayout#current()].
     public static InfrastructureDesign of(Scenario scenario, ProductLimits limits) {
         Topology topology = topology(scenario);
+        Architecture architecture = architecture(
+                scenario,
+                topology,
+                (group, need) ->
+                        inPlace(need, group, scenario, topology, replicaTarget(scenario.actual(), group.index())));
+        return InfrastructureDesign.build(scenario.have(), scenario, architecture, limits);
+    }
+
+    /// Returns a design with further requirements, for which it uses only the technologies that it has in place.
+    public static InfrastructureDesign withRequirements(InfrastructureDesign design, Collection<Demand> added) {
+        Map<Need, Demand> demands = new EnumMap<>(design.scenario().demands());
+        added.forEach(demand -> demands.merge(demand.need(), demand, Demand::stricter));
+        if (demands.equals(design.scenario().demands())) {
+            return design;
+        }
+        Scenario scenario = design.scenario().withDemands(demands);
+        Architecture architecture = architecture(scenario, design.topology(), (outline, need) -> {
+            VmGroup group = design.groups().get(outline.index());
+            return group.demands().stream().anyMatch(demand -> demand.need() == need)
+                    ? group.technologies().get(need)
+                    : inPlace(need, outline, scenario, design.topology(), group.replicaTarget());
+        });
+        return InfrastructureDesign.build(design.values().given(), scenario, architecture, design.limits());
+    }
+
+    private static Architecture architecture(
+            Scenario scenario, Topology topology, BiFunction<GroupOutline, Need, @Nullable Technology> choice) {
         Map<Need, Technology> usual = new EnumMap<>(Need.class);
         Map<Architecture.WorkloadNeed, Technology> exceptions = new LinkedHashMap<>();
         Set<Architecture.WorkloadNeed> uncovered = new LinkedHashSet<>();
         for (GroupOutline group : GroupOutline.of(scenario)) {
             for (Demand demand : group.demands()) {
                 var key = new Architecture.WorkloadNeed(group.index(), demand.need());
-                Technology technology = inPlace(demand.need(), group, scenario, topology);
+                Technology technology = choice.apply(group, demand.need());
                 if (technology == null) {
                     uncovered.add(key);
                 } else if (usual.computeIfAbsent(demand.need(), _ -> technology) != technology) {
@@ -46,16 +75,14 @@ public final class CurrentDesign {
                 }
             }
         }
-        var architecture =
-                new Architecture(usual, topology.storage() == StorageLayout.Kind.POOL, exceptions, uncovered);
-        return InfrastructureDesign.build(scenario.have(), scenario, architecture, limits);
+        return new Architecture(usual, topology.storage() == StorageLayout.Kind.POOL, exceptions, uncovered);
     }
 
-    private static @Nullable Technology inPlace(Need need, GroupOutline group, Scenario scenario, Topology topology) {
+    private static @Nullable Technology inPlace(
+            Need need, GroupOutline group, Scenario scenario, Topology topology, ReplicaTarget replicas) {
         boolean application = group.workload().applicationReplication() == Told.YES;
         boolean failsOver = topology.clustered() && topology.storage() != StorageLayout.Kind.LOCAL_DISKS;
         boolean spansSites = failsOver && topology.stretched();
-        ReplicaTarget replicas = replicaTarget(scenario.actual(), group.index());
         Technology betweenSites = null;
         if (replicas == ReplicaTarget.SECONDARY_SITE) {
             betweenSites = Technology.HYPER_V_REPLICA;
@@ -77,7 +104,11 @@ public final class CurrentDesign {
                 if (application || failsOver) {
                     yield application ? Technology.APPLICATION_AVAILABILITY : Technology.FAILOVER_CLUSTERING;
                 }
-                yield replicas == ReplicaTarget.NONE ? null : Technology.HYPER_V_REPLICA;
+                yield switch (replicas) {
+                    case NONE -> null;
+                    case AZURE_REGION -> Technology.AZURE_SITE_RECOVERY;
+                    case LOCAL_HOST, SECONDARY_SITE -> Technology.HYPER_V_REPLICA;
+                };
             }
             case SITE_DISASTER -> {
                 if (application && topology.secondaryHosts() > 0) {

@@ -3,6 +3,7 @@ package io.faultline.planning.design;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.Workload;
@@ -27,12 +28,14 @@ public record GroupOutline(int index, Workload workload, List<Demand> demands) {
                     Answer.unknown(),
                     Answer.unknown()));
         }
+        OrganizationPolicy policy = scenario.enforcedPolicy();
         List<GroupOutline> groups = new ArrayList<>();
         for (Workload workload : workloads) {
             List<Demand> demands = workload.demands().values().stream()
                     .filter(own -> !workload.isExemptFrom(own.need()))
                     .map(own -> scenario.demand(own.need()).stricter(own))
                     .filter(demand -> demand.wanted() == Told.YES)
+                    .map(policy::tighten)
                     .toList();
             groups.add(new GroupOutline(groups.size(), workload, demands));
         }

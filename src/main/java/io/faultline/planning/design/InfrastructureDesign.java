@@ -319,6 +319,12 @@ public record InfrastructureDesign(
                 scenario, architecture, values, topology, hosts, groups, vms, storage, conflicts, plan, limits);
     }
 
+    /// Returns the same hosts, VMs and requirements under another policy or other exceptions.
+    public InfrastructureDesign withScenario(Scenario other) {
+        return new InfrastructureDesign(
+                other, architecture, values, topology, hosts, groups, vms, storage, conflicts, replication, limits);
+    }
+
     /// Returns the same hosts and VMs with the limits of another rule library.
     public InfrastructureDesign withLimits(ProductLimits other) {
         return new InfrastructureDesign(

@@ -66,7 +66,7 @@ final class EnvironmentBuilder {
             Inventory inventory, ClusterMembers members, Scenario scenario, NameSpaces names, ProductLimits limits) {
         this.inventory = inventory;
         this.members = members;
-        this.scenario = scenario;
+        this.scenario = scenario.forCluster(members.title());
         this.names = names;
         this.limits = limits;
         storage = new StorageResolver(inventory, members, remarks);

@@ -18,6 +18,7 @@ import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.answer.ScenarioAnswer;
 import io.faultline.planning.result.answer.TechnologyAnswer;
+import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
@@ -74,6 +75,7 @@ public final class AdviceSummary {
                             : "No design fits.");
         }
         list("Not met", answer.obstacles().stream().map(Obstacle::text));
+        design.compliance().violation().filter(_ -> design.isBuilt()).ifPresent(this::paragraph);
         list("Exceptions", EvidenceText.exceptions(design).stream());
         if (design.meetsNothing()) {
             alternatives();
@@ -86,6 +88,7 @@ public final class AdviceSummary {
                     + " or state hosts, hostMemory, vmCount and vmMemory under 'have'.");
         } else {
             results();
+            policy();
             terms();
             alternatives();
             String unchecked = EvidenceText.subjects(design.unchecked());
@@ -137,6 +140,18 @@ public final class AdviceSummary {
         }
         if (design.isRelevant(design.quorum())) {
             paragraph("Quorum: " + TopicSummary.describeQuorum(design));
+        }
+    }
+
+    private void policy() {
+        if (design.isBuilt()) {
+            list(
+                    "Policy",
+                    design.compliance().rows().stream()
+                            .filter(row -> row.state() != ComplianceState.NOT_APPLICABLE)
+                            .map(row -> (row.title() + " (" + row.required() + "): " + row.result() + ". "
+                                            + ComplianceSections.note(row))
+                                    .strip()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.faultline.planning.environment.Environment;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.reader.RoutineNotes;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// @param currentFailures of the environment as it is; empty if they were not simulated
 /// @param designFailures  of the selected design; empty if they were not simulated
 /// @param clusters        the overview of all clusters; without rows if there is only one
+/// @param compliance      of the environment as it is
 public record EnvironmentFindings(
         Environment environment,
         Optional<Inventory> inventory,
@@ -25,7 +27,8 @@ public record EnvironmentFindings(
         Optional<DesignResult> current,
         List<FailureResult> currentFailures,
         List<FailureResult> designFailures,
-        ReportBlock.Table clusters) {
+        ReportBlock.Table clusters,
+        PolicyCompliance compliance) {
 
     public static final ReportBlock.Table ONE_CLUSTER = new ReportBlock.Table(List.of(), List.of());
 

@@ -43,6 +43,7 @@ record SummaryPages(
         out.newPage();
 
         new PurchaseSections(bill, out).lines();
+        ComplianceSections.record(findings.map(EnvironmentFindings::compliance), design.compliance(), out);
         out.section("Open questions");
         out.bullets(Stream.concat(
                         design.questions().stream(),
@@ -67,6 +68,10 @@ record SummaryPages(
         boolean built = design.isBuilt();
         out.section("Decision");
         out.prose(((built ? outcome(design, conditions) : design.recommendation())
+                        + design.compliance()
+                                .violation()
+                                .map(text -> " " + text)
+                                .orElse("")
                         + findings.map(SummaryPages::scope).orElse("") + conversion(design) + " "
                         + (built ? new DesignAssumptions(design).growthSentence() : ""))
                 .strip());

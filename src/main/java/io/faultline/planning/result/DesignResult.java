@@ -15,6 +15,7 @@ import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.result.bill.Bill;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -50,6 +51,7 @@ import java.util.stream.Stream;
 /// @param choice why it is among the designs; empty for the current state and the design without purchases
 /// @param configuration the hardware and its utilization, if the design was sized for a target
 /// @param assumedHeadroom the default percentage, if new hardware was sized with it
+/// @param compliance with the policy, after the changes; for the current state, see `CurrentCompliance`
 /// @param failures its simulated single failures; empty without an inventory
 /// @param impacts  the kinds of failure that are simulated so far; see [#impact]
 public record DesignResult(
@@ -70,6 +72,7 @@ public record DesignResult(
         DesignSizing figures,
         Optional<Integer> assumedHeadroom,
         List<DesignCondition> conditions,
+        PolicyCompliance compliance,
         List<FailureResult> failures,
         List<FailureImpact> impacts) {
 
@@ -341,6 +344,7 @@ public record DesignResult(
                 figures,
                 assumedHeadroom,
                 conditions,
+                compliance,
                 sweep,
                 kinds);
     }

@@ -258,6 +258,10 @@ final class ArchitectureCandidates {
         }
         boolean poolIsPlausible = have.sharedStorage() == Told.NO
                 || ExistingPool.isStatedAtAnySite(advice.scenario())
+                || advice.scenario()
+                        .policy()
+                        .forbiddenArchitectures()
+                        .contains(StandardArchitecture.SHARED_STORAGE_CLUSTER)
                 || (have.sharedStorage() == Told.UNKNOWN && have.localDrives() == Told.YES);
         return needsSharedVolumes(way) && poolIsPlausible ? List.of(false, true) : List.of(false);
     }

@@ -2,9 +2,11 @@ package io.faultline.planning.search;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
+import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.advisor.library.RuleFile;
 import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.assessment.purchase.OrderedStorage;
 import io.faultline.planning.design.Architecture;
@@ -35,7 +37,7 @@ public final class Assessor implements DesignRuleRunner {
 
     /// Assesses a scenario and reports the progress to a listener, which can cancel.
     public Assessment assess(Scenario scenario, PlanningProgress progress) {
-        var evaluator = new DesignEvaluator(advisor, scenario.withGroupTotals());
+        var evaluator = new DesignEvaluator(advisor, scenario.forCluster("").withGroupTotals());
         var budget = new OperationBudget(scenario, evaluator.limits(), operations);
         try {
             return ArchitecturePlanner.assess(evaluator, budget.charging(progress));
@@ -46,7 +48,7 @@ public final class Assessor implements DesignRuleRunner {
 
     /// Assesses one combination of technologies, with whatever changes it requires within the scenario's budget.
     public DesignResult assess(Scenario scenario, Architecture architecture) {
-        var evaluator = new DesignEvaluator(advisor, scenario.withGroupTotals());
+        var evaluator = new DesignEvaluator(advisor, scenario.forCluster("").withGroupTotals());
         DesignPlanner planner = DesignPlanner.withinBudget(evaluator, evaluator.scenario());
         return resultOf(planner.optimize(planner.plan(architecture)), evaluator, false);
     }
@@ -66,6 +68,17 @@ public final class Assessor implements DesignRuleRunner {
     public List<RuleResult> check(List<DesignFact> facts, List<String> disabledRules) {
         return advisor.check(facts, disabledRules).stream()
                 .sorted(Comparator.comparing(RuleResult::rule))
+                .toList();
+    }
+
+    @Override
+    public List<RuleCard> customPolicyRules() {
+        // An architecture rule states a preference among candidates, which no cluster can violate.
+        return advisor.library().customRules().values().stream()
+                .filter(rule -> rule.isDesignRule()
+                        && rule.enforcesPolicy()
+                        && !rule.rule().contains("ArchitectureOption"))
+                .map(RuleFile::card)
                 .toList();
     }
 

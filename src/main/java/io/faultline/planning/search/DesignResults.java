@@ -21,6 +21,7 @@ import io.faultline.planning.result.DesignAim;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.Bill;
 import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.hardware.DesignSizing;
 import io.faultline.planning.result.hardware.PoolBreakdown;
 import io.faultline.planning.result.verdict.Change;
@@ -56,6 +57,7 @@ public final class DesignResults {
             Cost cost,
             Advice advice,
             Optional<ArchitectureChoice> choice,
+            PolicyCompliance compliance,
             ProductLimits limits) {
         Bill bill = PurchaseList.bill(design, changes, facts, savings);
         return new DesignResult(
@@ -86,6 +88,7 @@ public final class DesignResults {
                                         requirements.stream().flatMap(verdict -> verdict.limits().stream()),
                                         cpuCompatibility.trace().stream().filter(Check::isLimit)),
                                 CheckOutcome.PASSED)),
+                compliance,
                 List.of(),
                 List.of());
     }

@@ -9,6 +9,7 @@ import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.design.Architecture;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.result.Assessment;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.TopicVerdict;
@@ -80,6 +81,7 @@ final class OperationBudget {
                 new Cost(List.of()),
                 screening,
                 Optional.empty(),
+                PolicyCompliance.NONE,
                 limits);
         return new Assessment(screening.scenario(), design, List.of(design), screening);
     }

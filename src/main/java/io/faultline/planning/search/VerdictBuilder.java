@@ -14,12 +14,15 @@ import io.faultline.planning.assessment.check.CoverageBuilder;
 import io.faultline.planning.assessment.check.RemediableCheck;
 import io.faultline.planning.assessment.check.Requirement;
 import io.faultline.planning.assessment.check.RequirementResult;
+import io.faultline.planning.assessment.compliance.ComplianceBuilder;
+import io.faultline.planning.assessment.compliance.ComplianceSubject;
 import io.faultline.planning.design.Architecture;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.ArchitectureChoice;
 import io.faultline.planning.result.DesignAim;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -104,6 +107,10 @@ final class VerdictBuilder {
                 plan.cost(),
                 advice,
                 choice,
+                design.isCurrent()
+                        ? PolicyCompliance.NONE
+                        : ComplianceBuilder.build(
+                                ComplianceSubject.proposed(design, changes), new Assessor(evaluator.advisor())),
                 evaluator.limits());
     }
 

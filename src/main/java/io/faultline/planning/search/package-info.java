@@ -11,6 +11,7 @@
             "planning.result",
             "planning.result :: *",
             "planning.assessment :: check",
+            "planning.assessment :: compliance",
             "planning.assessment :: purchase",
             "planning.assessment :: figures",
             "planning.assessment :: architecture",

@@ -8,6 +8,8 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.OrganizationPolicy;
+import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +17,10 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OrganizationPolicyReaderTest {
 
@@ -35,7 +40,7 @@ class OrganizationPolicyReaderTest {
                 .withOff(List.of("FC-014", "FC-040"));
 
         assertThat(PolicyText.values(file.policy())).containsOnlyKeys(OrganizationPolicyReader.KEYS);
-        assertThat(file.policy().describe()).hasSize(9).startsWith("N+2", "20% headroom", "at most 4 vCPUs per core");
+        assertThat(file.policy().describe()).hasSize(14).startsWith("N+2", "20% headroom", "at most 4 vCPUs per core");
         assertThat(scenario.exemptions()).containsAll(file.exemptions());
         assertThat(scenario.off()).containsExactly("FC-014", "FC-040");
         assertThat(scenario.withAssessmentDate(LocalDate.of(2027, 7, 1)).off()).containsExactly("FC-014");
@@ -45,6 +50,37 @@ class OrganizationPolicyReaderTest {
         assertThat(schema("policy").validate(text, InputFormat.YAML)).isEmpty();
         assertThat(schema("policy").validate(text.replace("N+2", "9"), InputFormat.YAML))
                 .isNotEmpty();
+    }
+
+    @Test
+    void aSavedPolicyOpensAsTheSame() throws IOException {
+        List<RuleExemption> exceptions = List.of(
+                new RuleExemption("DPO-005", "It's planned: #12", Optional.of(LocalDate.of(2027, 6, 30)), "PROD, 'A'"));
+        for (OrganizationPolicy policy : ExamplePolicies.ALL) {
+            String text = PolicyText.file(policy, exceptions);
+
+            assertThat(OrganizationPolicyReader.read("p.yaml", text))
+                    .isEqualTo(new OrganizationPolicyReader.PolicyFile(policy, exceptions));
+            assertThat(schema("policy").validate(text, InputFormat.YAML)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "minimumS2dNodes: 17",
+                "minimumS2dNodes: 1",
+                "maximumRoundTrip: fast",
+                "forbiddenArchitectures: [s2d]",
+                "needs: { noExternalSan: yes }",
+                "needs: { siteDisaster: unknown }",
+                "needs: { siteDisaster: { rpo: unknown } }",
+                "needs: { siteDisaster: { rpo: } }",
+                "needs: { siteDisaster: }"
+            })
+    void aLimitThatCannotBeEnforcedIsRefused(String limit) {
+        assertThatThrownBy(() -> OrganizationPolicyReader.read("p.yaml", "format: faultline/policy/1\n" + limit))
+                .hasMessageContaining("p.yaml:2");
     }
 
     @Test

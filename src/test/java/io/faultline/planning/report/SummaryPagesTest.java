@@ -9,6 +9,7 @@ import io.faultline.advisor.Need;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
@@ -45,7 +46,8 @@ class SummaryPagesTest {
                 Optional.empty(),
                 List.of(),
                 List.of(failures),
-                EnvironmentFindings.ONE_CLUSTER);
+                EnvironmentFindings.ONE_CLUSTER,
+                PolicyCompliance.NONE);
     }
 
     private static Report recordOf(EnvironmentFindings findings) {

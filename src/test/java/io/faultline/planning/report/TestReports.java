@@ -4,6 +4,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
@@ -117,6 +118,7 @@ public final class TestReports {
                 Optional.empty(),
                 current,
                 design,
-                EnvironmentFindings.ONE_CLUSTER);
+                EnvironmentFindings.ONE_CLUSTER,
+                PolicyCompliance.NONE);
     }
 }

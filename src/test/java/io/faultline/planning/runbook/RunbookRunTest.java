@@ -200,6 +200,7 @@ class RunbookRunTest {
                         design.cost(),
                         design.advice(),
                         Optional.empty(),
+                        design.compliance(),
                         ProductLimits.shipped()),
                 ProductLimits.shipped());
     }

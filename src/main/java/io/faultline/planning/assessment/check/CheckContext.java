@@ -35,12 +35,14 @@ public final class CheckContext {
     public final ProductLimits limits;
     public final PlanningValues planning;
     public final List<Requirement> requirements = new ArrayList<>();
+    private final OrganizationPolicy policy;
 
     public CheckContext(InfrastructureDesign design, ProductLimits limits) {
         this.design = design;
         this.values = design.values();
         this.topology = design.topology();
         this.limits = limits;
+        policy = design.scenario().enforcedPolicy();
         planning = new PlanningValues(design, limits);
         for (VmGroup group : design.groups()) {
             for (Demand demand : group.demands()) {
@@ -80,7 +82,7 @@ public final class CheckContext {
     }
 
     public OrganizationPolicy policy() {
-        return design.scenario().policy();
+        return policy;
     }
 
     /// Returns the most vCPUs per core: as the policy says, or else the planning ratio.

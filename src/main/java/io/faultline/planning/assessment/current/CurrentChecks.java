@@ -1,7 +1,6 @@
 package io.faultline.planning.assessment.current;
 
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
-import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 
 import io.faultline.advisor.ActualEnvironment.ActualVm;
 import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
@@ -13,7 +12,6 @@ import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.CurrentStateFact.GuestSupport;
 import io.faultline.advisor.facts.CurrentStateFact.HostFailover;
 import io.faultline.advisor.facts.CurrentStateFact.ReplicaCoverage;
-import io.faultline.advisor.facts.CurrentStateFact.VolumeSpace;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.facts.PoolCapacity;
@@ -48,7 +46,6 @@ final class CurrentChecks {
     private final Map<DesignFact, List<String>> subjects = new LinkedHashMap<>();
 
     private final List<RuleResult> results;
-    final SpareHostChecks spare;
 
     CurrentChecks(EnvironmentFacts facts, DesignRuleRunner rules) {
         this.facts = facts;
@@ -66,18 +63,13 @@ final class CurrentChecks {
                 .forEach(fact -> subjects.put(fact, facts.withoutCompatibilityMode()));
         addStorage(design);
         facts.imported.flatMap(MigrationPlan::of).ifPresent(this::addGuests);
-        int spareHosts =
-                failsOver ? facts.design.scenario().policy().spareHosts().orElse(0) : 0;
-        List<DesignFact> withSpareHostsDown = SpareHostChecks.capacityFacts(spareHosts, design);
         Stream<DesignFact> others = design.stream()
-                .filter(fact -> withSpareHostsDown.contains(fact)
-                        || !(fact instanceof MemoryCapacity
-                                || fact instanceof CpuCapacity
-                                || fact instanceof ReplicaStatus));
+                .filter(fact -> !(fact instanceof MemoryCapacity
+                        || fact instanceof CpuCapacity
+                        || fact instanceof ReplicaStatus));
         results = rules.check(
                 Stream.concat(others, subjects.keySet().stream()).distinct().toList(),
                 facts.design.scenario().off());
-        spare = SpareHostChecks.select(spareHosts, withSpareHostsDown, results);
     }
 
     /// A pool with stated drives is judged as in a design. Of other volumes, only the provisioned share is known.
@@ -85,11 +77,7 @@ final class CurrentChecks {
         Optional<DesignFact> pool = design.stream()
                 .filter(fact -> fact instanceof PoolCapacity capacity && capacity.drivesStated())
                 .findFirst();
-        long disks = facts.have.get(VM_STORAGE).orElse(0L);
-        pool.or(() -> facts.volumeBytes
-                        .filter(size -> size > 0 && disks > 0)
-                        .map(size -> new VolumeSpace(size, disks, 100.0 * (double) (size - disks) / (double) size)))
-                .ifPresent(fact -> subjects.put(fact, List.of()));
+        pool.or(facts::volumeSpace).ifPresent(fact -> subjects.put(fact, List.of()));
     }
 
     private void addClusterFact(DesignFact fact) {
@@ -104,17 +92,11 @@ final class CurrentChecks {
 
     /// Only the collector reports that no VM has a replica, and a stretch cluster needs none.
     private void addFailoverAndReplicas() {
-        List<String> broken = facts.names(vm -> vm.simulated().settings().hasReplica(ReplicaHealth.BROKEN)
-                || (vm.source().replication() != null
-                        && vm.source().replication().health().equals("Critical")));
-
-        List<String> without = facts.names(vm -> vm.source().replication() == null
-                && vm.source().settings().replicaServer().isEmpty());
+        List<String> broken = facts.withBrokenReplica();
+        List<String> without = facts.withoutReplica();
         List<String> unconfirmed = facts.names(vm -> !vm.simulated().settings().hasReplica(ReplicaHealth.NORMAL));
         int replicated = facts.vms.size() - without.size();
-        boolean covered =
-                facts.have.told(COPIED_DISKS) == Told.YES || (replicated > 0 && without.isEmpty() && broken.isEmpty());
-        subjects.put(new HostFailover(facts.hosts.size(), facts.clustered(), facts.sharedDisks(), covered), List.of());
+        subjects.put(facts.hostFailover(), List.of());
         if (!broken.isEmpty()) {
             subjects.put(new ReplicaStatus(0, broken.size(), 0, Phrases.shortList(broken)), broken);
         }
@@ -155,25 +137,10 @@ final class CurrentChecks {
                         && subjectOf(result).isPresent());
     }
 
-    /// Returns whether a rule fails with one host down or with the policy's spare hosts down.
-    boolean fails(String rule) {
-        return reports(rule, CheckOutcome.FAILED)
-                || spare.failures().anyMatch(result -> result.rule().equals(rule));
-    }
-
     /// Returns the failed checks of each subject, or without any, its other results that have a short text.
     ///
     /// @param offline the VMs that a simulated host failure leaves offline, with the reason
     Stream<EnvironmentFinding> findings(Map<String, String> offline) {
-        Set<String> failedRules = results.stream()
-                .filter(result -> result.outcome() == CheckOutcome.FAILED
-                        && subjectOf(result).isPresent())
-                .map(RuleResult::rule)
-                .collect(Collectors.toSet());
-        return Stream.concat(findingsOfSubjects(offline), spare.findings(failedRules));
-    }
-
-    private Stream<EnvironmentFinding> findingsOfSubjects(Map<String, String> offline) {
         return subjects.keySet().stream().flatMap(subject -> {
             List<RuleResult> own = results.stream()
                     .filter(result -> subjectOf(result).equals(Optional.of(subject)) && !isRepeated(result))

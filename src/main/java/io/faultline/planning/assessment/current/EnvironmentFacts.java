@@ -1,5 +1,8 @@
 package io.faultline.planning.assessment.current;
 
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
+import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
+import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
 import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
 import static io.faultline.advisor.ScenarioField.HOSTS;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
@@ -7,6 +10,7 @@ import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.ONE_CLUSTER;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 import static io.faultline.advisor.ScenarioField.VM_COUNT;
+import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
@@ -14,7 +18,10 @@ import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.VmSettings.ReplicaHealth;
 import io.faultline.advisor.facts.CpuCapacity;
+import io.faultline.advisor.facts.CurrentStateFact.HostFailover;
+import io.faultline.advisor.facts.CurrentStateFact.VolumeSpace;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.figures.DesignFigures;
@@ -143,6 +150,41 @@ final class EnvironmentFacts {
             return Told.NO;
         }
         return clustered() == Told.YES ? sharedDisks() : Told.UNKNOWN;
+    }
+
+    HostFailover hostFailover() {
+        boolean replicated = have.told(COPIED_DISKS) == Told.YES
+                || (!vms.isEmpty()
+                        && withoutReplica().isEmpty()
+                        && withBrokenReplica().isEmpty());
+        return new HostFailover(hosts.size(), clustered(), sharedDisks(), replicated);
+    }
+
+    List<String> withoutReplica() {
+        return names(vm -> vm.source().replication() == null
+                && vm.source().settings().replicaServer().isEmpty());
+    }
+
+    List<String> withBrokenReplica() {
+        return names(vm -> vm.simulated().settings().hasReplica(ReplicaHealth.BROKEN)
+                || (vm.source().replication() != null
+                        && vm.source().replication().health().equals("Critical")));
+    }
+
+    /// Returns whether the drives of a pool are stated, so that it is judged as in a design.
+    boolean hasStatedPool() {
+        return design.storage().pool().isPresent()
+                && have.has(HOSTS)
+                && have.has(CAPACITY_DRIVES)
+                && have.has(CAPACITY_DRIVE_SIZE);
+    }
+
+    /// Returns the provisioned share of the shared volumes, if their size and that of the disks are known.
+    Optional<VolumeSpace> volumeSpace() {
+        long disks = have.get(VM_STORAGE).orElse(0L);
+        return volumeBytes
+                .filter(size -> size > 0 && disks > 0)
+                .map(size -> new VolumeSpace(size, disks, 100.0 * (double) (size - disks) / (double) size));
     }
 
     Told witness() {

@@ -19,6 +19,7 @@ import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.EnvironmentFinding;
 import io.faultline.planning.result.current.EnvironmentFinding.Severity;
 import io.faultline.planning.result.current.EnvironmentOverview;
@@ -43,17 +44,18 @@ public final class OverviewBuilder {
 
     // The rules on which the headline rests. A custom rule with the same ID takes the place of each.
     private static final String ALL_VMS_FIT = "DME-001";
-    static final String SPARE_MEMORY = "DME-002";
+    private static final String SPARE_MEMORY = "DME-002";
     private static final String QUORUM = "DQU-002";
-    private static final String SPARE_QUORUM = "DQU-005";
     private static final String FAILOVER = "DCS-001";
 
     private final EnvironmentFacts facts;
     private final CurrentChecks checks;
+    private final PolicyCompliance compliance;
 
     private OverviewBuilder(EnvironmentFacts facts, DesignRuleRunner rules) {
         this.facts = facts;
         checks = new CurrentChecks(facts, rules);
+        compliance = CurrentCompliance.of(facts, rules);
     }
 
     /// Checks an imported cluster.
@@ -88,7 +90,8 @@ public final class OverviewBuilder {
         boolean idle = facts.imported.isPresent() && facts.design.vms().isEmpty();
         var capacity = new CapacityFigures(facts, checks);
         return new EnvironmentOverview(
-                idle ? "No VM runs on these hosts." : headline(offline, recovers, unmet),
+                compliance.violation().map(text -> text + " ").orElse("")
+                        + (idle ? "No VM runs on these hosts." : headline(offline, recovers, unmet)),
                 describe()
                         + facts.imported
                                 .flatMap(Environment::capacityNotice)
@@ -101,7 +104,8 @@ public final class OverviewBuilder {
                 facts.isVsan(),
                 capacity.allUp(),
                 capacity.oneDown(worst, recovers),
-                worst);
+                worst,
+                compliance);
     }
 
     /// Returns nothing until all hosts are simulated, or if the result follows from an assumed size, cluster or
@@ -193,7 +197,7 @@ public final class OverviewBuilder {
         return (needsOtherHost && checks.reports(FAILOVER, FAILED))
                 || requirement.verdicts().getFirst().reasons().stream()
                         .limit(1)
-                        .anyMatch(reason -> checks.fails(reason.rule()));
+                        .anyMatch(reason -> checks.reports(reason.rule(), FAILED));
     }
 
     private String headline(Map<String, String> offline, boolean recovers, List<RequirementSummary> unmet) {
@@ -255,9 +259,6 @@ public final class OverviewBuilder {
     private Optional<String> shortcoming(boolean cpuShort) {
         if (cpuShort) {
             return Optional.of("CPU is short");
-        }
-        if (checks.spare.failures().findAny().isPresent() || checks.reports(SPARE_QUORUM, FAILED)) {
-            return Optional.of("the policy's " + checks.spare.policy() + " is not met");
         }
         if (checks.about(PoolCapacity.class).anyMatch(result -> result.outcome() == FAILED)) {
             return Optional.of("storage is short");

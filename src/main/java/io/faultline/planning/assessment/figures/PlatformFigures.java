@@ -18,6 +18,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware.Strategy;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.ArchitectureFact;
 import io.faultline.advisor.facts.DesignLayout;
 import io.faultline.advisor.facts.DesignPolicy;
@@ -54,6 +55,9 @@ public final class PlatformFigures {
     private void calculate(DesignFigures figures) {
         OrganizationPolicy policy = context.policy();
         figures.add(describe(policy, context.limits));
+        if (!policy.forbiddenArchitectures().isEmpty()) {
+            ArchitectureUses.addTo(figures);
+        }
         Holdings stated = context.values.stated();
         figures.add(layout(stated));
         figures.add(new DesignSites(
@@ -96,7 +100,12 @@ public final class PlatformFigures {
                 policy.oldestWindows().map(WindowsVersion::toString).orElse(""),
                 policy.requireSupportedWindows(),
                 policy.witnessTypes().stream().map(Phrases::witness).toList(),
-                policy.resiliencyTypes().stream().map(Resiliency::toString).toList());
+                policy.resiliencyTypes().stream().map(Resiliency::toString).toList(),
+                policy.forbiddenArchitectures().stream()
+                        .map(StandardArchitecture::title)
+                        .toList(),
+                policy.minimumS2dNodes().orElse(0),
+                policy.maximumRoundTrip().map(TimeUnit.MICROSECONDS::convert).orElse(0L));
     }
 
     private DesignLayout layout(Holdings stated) {

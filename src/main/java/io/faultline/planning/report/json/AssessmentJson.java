@@ -129,6 +129,7 @@ public final class AssessmentJson {
                         .put("detail", condition.detail())
                         .put("rule", condition.rule()));
         node.set("claims", claims(assessed));
+        ComplianceJson.addTo(node, assessed.compliance());
         EvidenceJson.addTo(node, assessed);
         node.set(
                 "doesNotProtectFrom",

@@ -1,5 +1,6 @@
 package io.faultline.planning.result.current;
 
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.failure.FailureResult;
 import java.util.List;
 import java.util.Optional;
@@ -22,4 +23,5 @@ public record EnvironmentOverview(
         boolean vsan,
         CapacitySnapshot allUp,
         CapacitySnapshot oneDown,
-        Optional<FailureResult> failure) {}
+        Optional<FailureResult> failure,
+        PolicyCompliance compliance) {}

@@ -1,9 +1,13 @@
 package io.faultline.planning.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.planning.assessment.compliance.ComplianceBuilder;
+import io.faultline.planning.assessment.current.CurrentCompliance;
 import io.faultline.planning.assessment.current.OverviewBuilder;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.ComplianceTable;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.EnvironmentOverview;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.verdict.Change;
@@ -46,6 +50,36 @@ public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
                                 environment, InventoryClusters.of(inventory).volumeBytes(inputs.cluster()), rules)))
                 .orElseGet(() -> Optional.of(OverviewBuilder.of(inputs.scenario(), rules)))
                 .map(builder -> builder::build);
+    }
+
+    /// Returns whether the policy, or a custom rule, sets any limit.
+    public boolean hasLimits(WorkshopInputs inputs) {
+        return ComplianceBuilder.hasLimits(inputs.given().policy(), new Assessor(advisor));
+    }
+
+    /// Compares the selected cluster of an inventory with the policy. It has no rows if the inventory is invalid.
+    public PolicyCompliance compliance(WorkshopInputs inputs) {
+        var rules = new Assessor(advisor);
+        return inputs.inventory()
+                .filter(_ -> hasLimits(inputs))
+                .flatMap(inventory -> inputs.environment()
+                        .map(environment -> CurrentCompliance.of(
+                                environment, InventoryClusters.of(inventory).volumeBytes(inputs.cluster()), rules)))
+                .orElse(PolicyCompliance.NONE);
+    }
+
+    /// Compares every cluster with the policy, each with its own answers. One whose answers are invalid is left out.
+    public ComplianceTable complianceOfAll(WorkshopInputs inputs, CalculationProgress progress) {
+        List<ComplianceTable.Column> columns = new ArrayList<>();
+        List<String> names = inputs.clusterNames();
+        for (int index = 0; index < names.size(); index++) {
+            progress.report(index, names.size());
+            PolicyCompliance compliance = compliance(inputs.forCluster(names.get(index)));
+            if (!compliance.rows().isEmpty()) {
+                columns.add(new ComplianceTable.Column(names.get(index), compliance));
+            }
+        }
+        return new ComplianceTable(List.copyOf(columns));
     }
 
     /// Assesses each cluster with its own answers. An inventory of one cluster has an empty overview.

@@ -64,7 +64,8 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                                         designs.current(),
                                         both.getFirst(),
                                         both.getLast(),
-                                        clusters.table())));
+                                        clusters.table(),
+                                        calculator.compliance(designs.inputs()))));
         var _ = findings.whenComplete(
                 (_, _) -> List.of(current, chosen, overview).forEach(part -> part.cancel(false)));
         return findings;

@@ -1,19 +1,23 @@
 package io.faultline.planning.workshop.edit;
 
+import io.faultline.advisor.Answer;
+import io.faultline.advisor.Demand;
+import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
-import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.Told;
 import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
 import io.faultline.spaces.Resiliency;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The editable values of a scenario's policy.
 public final class PolicyProperties {
@@ -44,6 +48,16 @@ public final class PolicyProperties {
             "preferredArchitectures",
             OrganizationPolicy::preferredArchitectures,
             (policy, value) -> policy.preferredArchitectures = value);
+    public static final ScenarioProperty<List<StandardArchitecture>> FORBIDDEN_ARCHITECTURES = property(
+            "forbiddenArchitectures",
+            OrganizationPolicy::forbiddenArchitectures,
+            (policy, value) -> policy.forbiddenArchitectures = value);
+    public static final ScenarioProperty<Optional<Integer>> MINIMUM_S2D_NODES = property(
+            "minimumS2dNodes", OrganizationPolicy::minimumS2dNodes, (policy, value) -> policy.minimumS2dNodes = value);
+    public static final ScenarioProperty<Optional<Duration>> MAXIMUM_ROUND_TRIP = property(
+            "maximumRoundTrip",
+            OrganizationPolicy::maximumRoundTrip,
+            (policy, value) -> policy.maximumRoundTrip = value);
     public static final ScenarioProperty<Optional<LocalDate>> ASSESSMENT_DATE =
             new ScenarioProperty<>("assessmentDate", Scenario::assessmentDate, Scenario::withAssessmentDate);
 
@@ -51,58 +65,54 @@ public final class PolicyProperties {
 
     /// Replaces the policy with that of a file. The file's exceptions replace those for the same rules.
     public static Scenario apply(Scenario scenario, OrganizationPolicyReader.PolicyFile file) {
-        List<String> rules = file.exemptions().stream().map(RuleExemption::rule).toList();
-        Stream<RuleExemption> kept = scenario.exemptions().stream().filter(old -> !rules.contains(old.rule()));
-        return scenario.withPolicy(file.policy())
-                .withExemptions(Stream.concat(kept, file.exemptions().stream()).toList());
+        return scenario.withPolicy(file.policy()).withAddedExemptions(file.exemptions());
     }
 
-    private static <T> ScenarioProperty<T> property(
-            String key, Function<OrganizationPolicy, T> getter, BiConsumer<Builder, T> setter) {
-        return new ScenarioProperty<>("policy-" + key, getter.compose(Scenario::policy), (scenario, value) -> {
-            var builder = new Builder(scenario.policy());
-            setter.accept(builder, value);
-            return scenario.withPolicy(builder.build());
+    /// Returns whether the policy requires protection in a situation. Clearing it also clears its targets.
+    public static ScenarioProperty<Boolean> required(Need need) {
+        return property(need.key(), policy -> policy.needs().containsKey(need), (policy, required) -> {
+            if (required) {
+                policy.needs.putIfAbsent(need, Demand.of(need, Told.YES));
+            } else {
+                policy.needs.remove(need);
+            }
         });
     }
 
-    private static final class Builder {
-        String name;
-        Optional<Integer> spareHosts;
-        Optional<Integer> headroomPercent;
-        Optional<Double> vcpusPerCore;
-        boolean allowCloudServices;
-        Optional<WindowsVersion> oldestWindows;
-        boolean requireSupportedWindows;
-        List<Witness.Kind> witnessTypes;
-        List<Resiliency> resiliencyTypes;
-        List<StandardArchitecture> preferredArchitectures;
+    /// Returns the highest RPO of a situation. Setting it requires the situation.
+    public static ScenarioProperty<Optional<Duration>> rpo(Need need) {
+        return target(need, "rpo", Demand::rpo, (old, rpo) -> new Demand(need, Told.YES, rpo, old.rto()));
+    }
 
-        Builder(OrganizationPolicy policy) {
-            name = policy.name();
-            spareHosts = policy.spareHosts();
-            headroomPercent = policy.headroomPercent();
-            vcpusPerCore = policy.vcpusPerCore();
-            allowCloudServices = policy.allowCloudServices();
-            oldestWindows = policy.oldestWindows();
-            requireSupportedWindows = policy.requireSupportedWindows();
-            witnessTypes = policy.witnessTypes();
-            resiliencyTypes = policy.resiliencyTypes();
-            preferredArchitectures = policy.preferredArchitectures();
-        }
+    /// Returns the highest RTO of a situation. Setting it requires the situation.
+    public static ScenarioProperty<Optional<Duration>> rto(Need need) {
+        return target(need, "rto", Demand::rto, (old, rto) -> new Demand(need, Told.YES, old.rpo(), rto));
+    }
 
-        OrganizationPolicy build() {
-            return new OrganizationPolicy(
-                    name,
-                    spareHosts,
-                    headroomPercent,
-                    vcpusPerCore,
-                    allowCloudServices,
-                    oldestWindows,
-                    requireSupportedWindows,
-                    witnessTypes,
-                    resiliencyTypes,
-                    preferredArchitectures);
-        }
+    private static ScenarioProperty<Optional<Duration>> target(
+            Need need,
+            String key,
+            Function<Demand, Answer<Duration>> getter,
+            BiFunction<Demand, Answer<Duration>, Demand> setter) {
+        return property(
+                need.key() + "-" + key,
+                policy -> Optional.ofNullable(policy.needs().get(need))
+                        .flatMap(demand -> getter.apply(demand).optional()),
+                (policy, value) -> {
+                    if (value.isPresent() || policy.needs.containsKey(need)) {
+                        Demand old = policy.needs.getOrDefault(need, Demand.of(need, Told.YES));
+                        policy.needs.put(
+                                need, setter.apply(old, value.map(Answer::of).orElseGet(Answer::unknown)));
+                    }
+                });
+    }
+
+    private static <T> ScenarioProperty<T> property(
+            String key, Function<OrganizationPolicy, T> getter, BiConsumer<OrganizationPolicy.Builder, T> setter) {
+        return new ScenarioProperty<>(
+                "policy-" + key,
+                getter.compose(Scenario::policy),
+                (scenario, value) ->
+                        scenario.withPolicy(scenario.policy().with(policy -> setter.accept(policy, value))));
     }
 }

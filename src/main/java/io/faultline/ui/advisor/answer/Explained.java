@@ -87,7 +87,8 @@ public final class Explained {
         return said;
     }
 
-    private static Component card(RuleCard card) {
+    /// Returns the card of a rule.
+    public static Component card(RuleCard card) {
         return Pieces.div(
                 "rule-card",
                 Pieces.div("head", Pieces.span("num", card.id()), Pieces.span("dim", card.title())),

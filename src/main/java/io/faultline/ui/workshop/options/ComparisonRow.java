@@ -5,12 +5,14 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.workshop.WhatIfSelection;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.policy.DesignComplianceDialog;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -25,7 +27,8 @@ final class ComparisonRow extends Div {
         DRAWBACK("Drawback"),
         NOT_COVERED("Not covered"),
         CPU("Processors"),
-        QUORUM("Quorum");
+        QUORUM("Quorum"),
+        POLICY("Policy");
 
         private final String label;
 
@@ -49,19 +52,24 @@ final class ComparisonRow extends Div {
                             : StringUtils.capitalize(String.join(", ", design.notCovered()));
                 case CPU -> design.cpuSummary().text();
                 case QUORUM -> design.quorumSummary().text();
+                case POLICY -> design.compliance().summary();
             };
         }
 
         private boolean isMissed(DesignResult design) {
-            return (this == CPU || this == QUORUM)
-                    && (this == CPU ? design.cpuSummary() : design.quorumSummary()).state() == VerdictState.NOT_MET;
+            return switch (this) {
+                case CPU -> design.cpuSummary().state() == VerdictState.NOT_MET;
+                case QUORUM -> design.quorumSummary().state() == VerdictState.NOT_MET;
+                case POLICY -> design.compliance().state() == ComplianceState.VIOLATES;
+                case PURCHASES, DRAWBACK, NOT_COVERED -> false;
+            };
         }
 
         private Optional<WhatIfTopic> page() {
             return switch (this) {
                 case CPU -> Optional.of(WhatIfTopic.CPU);
                 case QUORUM -> Optional.of(WhatIfTopic.QUORUM);
-                case PURCHASES, DRAWBACK, NOT_COVERED -> Optional.empty();
+                case PURCHASES, DRAWBACK, NOT_COVERED, POLICY -> Optional.empty();
             };
         }
     }
@@ -75,7 +83,12 @@ final class ComparisonRow extends Div {
     /// @param index of the design whose values a what-if page gets
     ComparisonRow(FlowState state, Topic topic, IntSupplier index) {
         this.topic = topic;
-        link = Controls.link("", () -> topic.page().ifPresent(page -> state.openWhatIf(page, index.getAsInt())));
+        link = Controls.link(
+                "",
+                () -> topic.page()
+                        .ifPresentOrElse(
+                                page -> state.openWhatIf(page, index.getAsInt()),
+                                () -> new DesignComplianceDialog(state).open()));
         topic.page().ifPresent(page -> link.setTitle("What if? Opens " + page.title() + " with this design's values"));
         addClassName("comparison-row");
         add(Pieces.span("comparison-label", topic.label), new Div(text, link));
@@ -85,10 +98,12 @@ final class ComparisonRow extends Div {
     ///
     /// @param onCard whether this row is on a card, and not below them
     void show(DesignResult design, List<DesignResult> compared, boolean onCard) {
-        boolean linked = topic.page()
-                .filter(page -> page == WhatIfTopic.CPU || WhatIfSelection.appliesTo(page, design))
-                .isPresent();
-        setVisible(topic.isShared(compared) != onCard);
+        boolean linked = topic == Topic.POLICY
+                || topic.page()
+                        .filter(page -> page == WhatIfTopic.CPU || WhatIfSelection.appliesTo(page, design))
+                        .isPresent();
+        setVisible(topic.isShared(compared) != onCard
+                && (topic != Topic.POLICY || !design.compliance().rows().isEmpty()));
         text.setText(topic.text(design));
         text.setVisible(!linked);
         link.setText(topic.text(design));

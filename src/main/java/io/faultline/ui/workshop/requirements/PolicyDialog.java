@@ -3,16 +3,22 @@ package io.faultline.ui.workshop.requirements;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.advisor.Need;
+import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.QuantityParser;
 import io.faultline.advisor.QuantityText;
 import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.architecture.StandardArchitecture;
+import io.faultline.advisor.format.ExamplePolicies;
 import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.workshop.edit.PolicyProperties;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
 import io.faultline.source.Problem;
@@ -24,6 +30,8 @@ import io.faultline.spaces.Resiliency;
 import io.faultline.typed.Typed;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.form.FileMessages;
+import io.faultline.ui.advisor.form.SaveScenarioLink;
+import io.faultline.ui.course.Question;
 import io.faultline.ui.field.DateField;
 import io.faultline.ui.field.FileButton;
 import io.faultline.ui.workshop.ActionStatus;
@@ -82,6 +90,17 @@ public final class PolicyDialog {
                         "Any",
                         List.of(WindowsVersion.values()),
                         WindowsVersion::toString),
+                limit(
+                        "Minimum S2D nodes",
+                        PolicyProperties.MINIMUM_S2D_NODES,
+                        OrganizationPolicyReader::minimumS2dNodes,
+                        String::valueOf,
+                        List.of(3, 4, 5)),
+                binder.quantity(
+                        "Maximum round trip in a stretch or campus cluster",
+                        PolicyProperties.MAXIMUM_ROUND_TRIP,
+                        ScenarioField.ROUND_TRIP::type,
+                        List.of("1 ms", "2 ms", "5 ms")),
                 date,
                 binder.name("Policy name", PolicyProperties.NAME),
                 binder.checkbox("Allow cloud services", PolicyProperties.ALLOW_CLOUD),
@@ -100,23 +119,80 @@ public final class PolicyDialog {
                         "Preferred architectures (select none for the simplest)",
                         PolicyProperties.ARCHITECTURES,
                         List.of(StandardArchitecture.values()),
+                        StandardArchitecture::title),
+                binder.checkboxes(
+                        "Forbidden architectures",
+                        PolicyProperties.FORBIDDEN_ARCHITECTURES,
+                        List.of(StandardArchitecture.values()),
                         StandardArchitecture::title));
-        Div heading = Pieces.div("flow-heading", Controls.hint("Every design must keep these limits."));
-        if (state.canEdit()) {
-            heading.add(new FileButton(
-                    "Open policy file",
-                    MAX_MEGABYTES,
-                    this::openFile,
-                    reason -> messages.refuse("The file", List.of(reason))));
-        }
+        Div heading = Pieces.div(
+                "flow-heading",
+                Controls.hint("Every cluster and every design is checked against these limits."),
+                files());
         exceptions.getElement().setAttribute("tabindex", "-1");
         state.observe(exceptions, () -> state.inputs().given().exemptions(), stored -> {
             exceptions.removeAll();
             stored.forEach(this::addException);
         });
-        new FlowDialog("Policy", new Div(heading, messages, exceptions), fields)
+        new FlowDialog(
+                        "Policy",
+                        new Div(heading, messages, exceptions),
+                        fields,
+                        new H3("Required protection"),
+                        situations())
                 .wide()
                 .open();
+    }
+
+    private Div files() {
+        Div actions = Pieces.div("flow-row");
+        if (state.canEdit()) {
+            actions.add(Pieces.span("dim", "Examples:"));
+            ExamplePolicies.ALL.forEach(
+                    example -> actions.add(Controls.link(example.name(), () -> useExample(example))));
+            actions.add(new FileButton(
+                    "Open policy file",
+                    MAX_MEGABYTES,
+                    this::openFile,
+                    reason -> messages.refuse("The file", List.of(reason))));
+        }
+        SaveScenarioLink save = SaveScenarioLink.ofPolicy(state.inputs().given());
+        state.observe(save, () -> state.inputs().given(), save::setScenario);
+        actions.add(save);
+        return actions;
+    }
+
+    /// Asks first if the example would replace a policy that somebody entered.
+    private void useExample(OrganizationPolicy example) {
+        Runnable replace = () -> state.edit(latest -> latest.withPolicy(example))
+                .ifPresent(reason -> messages.refuse(example.name(), List.of(reason)));
+        OrganizationPolicy present = state.inputs().given().policy();
+        if (present.describe().isEmpty() || ExamplePolicies.ALL.contains(present)) {
+            replace.run();
+        } else {
+            new Question(
+                            "Replace the policy?",
+                            "The example replaces all limits. The exceptions stay.",
+                            "Cancel",
+                            "Replace",
+                            replace)
+                    .open();
+        }
+    }
+
+    private Div situations() {
+        var all = new Div();
+        for (Need need : OrganizationPolicy.NEED_RULES.keySet()) {
+            String title = ScenarioTerms.title(need);
+            Div row =
+                    Pieces.div("field-grid policy-situation", binder.checkbox(title, PolicyProperties.required(need)));
+            if (need != Need.PLANNED_HOST_MAINTENANCE) {
+                row.add(RequirementRow.duration(binder, title + ": highest RPO", PolicyProperties.rpo(need)));
+            }
+            row.add(RequirementRow.duration(binder, title + ": highest RTO", PolicyProperties.rto(need)));
+            all.add(row);
+        }
+        return all;
     }
 
     void openFile(String name, byte[] content) {
@@ -142,9 +218,10 @@ public final class PolicyDialog {
                     .ifPresent(status::fail);
             exceptions.getElement().callJsFunction("focus");
         });
-        remove.setAriaLabel("Remove the exception for " + exception.rule());
+        String subject = exception.rule() + (exception.cluster().isEmpty() ? "" : " on " + exception.cluster());
+        remove.setAriaLabel("Remove the exception for " + subject);
         remove.setVisible(state.canEdit());
-        String text = "Exception for " + exception.rule()
+        String text = "Exception for " + subject
                 + exception.expires().map(date -> ", valid through " + date).orElse("")
                 + (exception.reason().isEmpty() ? "" : ": " + exception.reason());
         exceptions.add(new SettingRow(Pieces.span("grow", text), status, remove));

@@ -3,7 +3,7 @@ package io.faultline.ui.workshop.summary;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.RuleExemption;
-import io.faultline.advisor.Scenario;
+import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.field.DateField;
 import io.faultline.ui.field.FormField;
@@ -12,8 +12,8 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Asks for the reason and the expiry date before a rule is disabled.
 public final class ExemptionDialog extends FlowDialog {
@@ -21,15 +21,27 @@ public final class ExemptionDialog extends FlowDialog {
     private static final int LONGEST_REASON = 200;
 
     public ExemptionDialog(FlowState state, String rule) {
-        super("Exception for rule " + rule);
+        this(state, "Exception for rule " + rule, List.of(rule), "", false);
+    }
+
+    /// Returns the dialog that accepts a deviation from a limit, for which the reason and the end date are required.
+    ///
+    /// @param cluster empty without an inventory
+    public static ExemptionDialog forDeviation(FlowState state, ComplianceRow limit, String cluster) {
+        String title = "Accept the deviation: " + limit.title() + (cluster.isEmpty() ? "" : " on " + cluster);
+        return new ExemptionDialog(state, title, limit.exceptionRules(), cluster, true);
+    }
+
+    private ExemptionDialog(FlowState state, String title, List<String> rules, String cluster, boolean deviation) {
+        super(title);
         setWidth("28rem");
         LocalDate assessed =
                 state.inputs().given().assessmentDate().orElse(state.inputs().today());
-        var reason = new TextField("Reason (optional)");
+        var reason = new TextField(deviation ? "Reason" : "Reason (optional)");
         reason.setId("exception-reason");
         reason.setMaxLength(LONGEST_REASON);
         reason.setAutofocus(true);
-        var expires = new DateField("Expiry date (optional)");
+        var expires = new DateField(deviation ? "End date" : "Expiry date (optional)");
         expires.setId("exception-expires");
         expires.setPlaceholder("e.g. " + DateField.format(assessed.plusMonths(6)));
         expires.setHelperText("The rule applies again after this day.");
@@ -37,33 +49,36 @@ public final class ExemptionDialog extends FlowDialog {
         Div fields = Pieces.div("exemption-fields", reason, expires);
         add(fields, error);
 
-        var confirm = Controls.button("Disable rule", "primary", () -> {
+        var confirm = Controls.button(deviation ? "Accept" : "Disable rule", "primary", () -> {
             if (FormField.faults(expires).isPresent()) {
                 return;
             }
-            var exemption = new RuleExemption(rule, reason.getValue(), expires.getOptionalValue());
-            if (!exemption.isInForce(Optional.of(assessed))) {
+            if (deviation && reason.getValue().isBlank()) {
+                reason.setErrorMessage("Enter why the deviation is acceptable.");
+                reason.setInvalid(true);
+                reason.focus();
+                return;
+            }
+            if (expires.getOptionalValue().map(assessed::isAfter).orElse(deviation)) {
                 expires.setErrorMessage("Enter " + DateField.format(assessed) + " or a later date.");
                 expires.setInvalid(true);
                 expires.focus();
                 return;
             }
-            state.edit(scenario ->
-                            scenario.withExemptions(Stream.concat(otherExemptions(scenario, rule), Stream.of(exemption))
-                                    .toList()))
-                    .ifPresentOrElse(error::fail, this::close);
+            List<RuleExemption> added = rules.stream()
+                    .map(rule -> new RuleExemption(rule, reason.getValue(), expires.getOptionalValue(), cluster))
+                    .toList();
+            state.edit(scenario -> scenario.withAddedExemptions(added)).ifPresentOrElse(error::fail, this::close);
         });
         getFooter().add(confirm);
     }
 
-    /// Removes the exception for a rule, and returns the reason if that is refused.
+    /// Removes the exceptions that disable a rule for the selected cluster, and returns the reason if that is refused.
     public static Optional<String> enable(FlowState state, String rule) {
-        return state.edit(scenario ->
-                scenario.withExemptions(otherExemptions(scenario, rule).toList()));
-    }
-
-    private static Stream<RuleExemption> otherExemptions(Scenario scenario, String rule) {
-        return scenario.exemptions().stream()
-                .filter(exemption -> !exemption.rule().equals(rule));
+        String cluster = state.inputs().cluster();
+        return state.edit(scenario -> scenario.withExemptions(scenario.exemptions().stream()
+                .filter(entry -> !(entry.rule().equals(rule)
+                        && (entry.cluster().isEmpty() || entry.cluster().equalsIgnoreCase(cluster))))
+                .toList()));
     }
 }

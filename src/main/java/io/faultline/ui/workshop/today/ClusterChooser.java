@@ -1,6 +1,7 @@
 package io.faultline.ui.workshop.today;
 
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Paragraph;
@@ -17,6 +18,8 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.SegmentedControl;
+import io.faultline.ui.workshop.policy.ComplianceGrid;
+import io.faultline.ui.workshop.policy.LimitDialog;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.ArrayList;
@@ -66,12 +69,19 @@ final class ClusterChooser extends Div {
 
     private void openAll() {
         var calculation = new CalculationStatus("overview");
+        var audit = new CalculationStatus("policy check");
+        var headline = new H3();
+        var compliance = new ComplianceGrid((cluster, row) -> LimitDialog.open(state, row, cluster.name()));
+        Div policy = new Div(headline, compliance);
+        policy.setVisible(false);
         Div secondSite = new Div();
         Div rows = Pieces.div("today-clusters");
         FlowDialog dialog = new FlowDialog(
                         "All clusters",
                         Pieces.div(
                                 "today-details",
+                                audit,
+                                policy,
                                 Controls.hint(
                                         "Each cluster is assessed separately, with its own values, hardware and second site. Requirements and groups are shared."),
                                 secondSite,
@@ -100,6 +110,16 @@ final class ClusterChooser extends Div {
                                         cluster.name(), Units.count(cluster.hosts()), Units.count(cluster.vms())))
                                 .toList());
                 DesignCalculator calculator = state.services().calculator();
+                if (calculator.hasLimits(inputs)) {
+                    audit.start(progress -> calculator.complianceOfAll(inputs, progress), table -> {
+                        policy.setVisible(!table.columns().isEmpty());
+                        headline.setText(table.headline());
+                        compliance.show(table);
+                    });
+                } else {
+                    audit.stop();
+                    policy.setVisible(false);
+                }
                 calculation.start(progress -> calculator.overview(inputs, progress), overview -> {
                     drawTable(dialog, rows, ClusterOverview.COLUMNS, overview.rows());
                     overview.warnings().values().stream()
@@ -108,7 +128,10 @@ final class ClusterChooser extends Div {
                 });
             }
         });
-        dialog.addDetachListener(_ -> calculation.stop());
+        dialog.addDetachListener(_ -> {
+            calculation.stop();
+            audit.stop();
+        });
         dialog.open();
     }
 

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.EnvironmentOverview;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.workshop.ScopedVm;
@@ -17,6 +18,7 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StepPane;
+import io.faultline.ui.workshop.policy.ComplianceCard;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -30,6 +32,7 @@ public final class TodayStep extends StepPane {
     private final FindingsCard findings = new FindingsCard(state);
     private final CurrentFailures failures = new CurrentFailures(state, this::refresh);
     private final CapacityCard capacity = new CapacityCard(state, failures);
+    private final ComplianceCard compliance = new ComplianceCard(state);
     private final Span scope = new Span();
     private final NativeButton scopeAction = Controls.button("", "", this::openScope);
     private final Div results = Pieces.div(
@@ -48,6 +51,7 @@ public final class TodayStep extends StepPane {
         footerStart().add(inventory);
         add(
                 new Div(headline, Pieces.div("flow-heading today-subtitle", description, new ClusterChooser(state))),
+                compliance,
                 results,
                 start);
     }
@@ -69,6 +73,7 @@ public final class TodayStep extends StepPane {
                 .filter(known ->
                         !known.description().isEmpty() || !known.findings().isEmpty());
         results.setVisible(overview.isPresent());
+        compliance.show(overview.map(EnvironmentOverview::compliance).orElse(PolicyCompliance.NONE));
         start.setVisible(overview.isEmpty() && state.canEdit());
         overview.ifPresentOrElse(this::show, () -> showStart(inputs));
         if (changed("section", state.section())) {

@@ -43,25 +43,20 @@ class PolicyFindingsTest {
     }
 
     @Test
-    void twoSpareHostsAreCheckedBesideOneFailure() {
+    void aViolationComesFirstInTheHeadline() {
         String policy = "policy: {spareHosts: 2}\nhave: {sharedStorage: yes, witness: yes}";
-        Inventory tight = TestInventories.cluster(4, 66);
-        assertThat(titles(tight, policy))
-                .contains("Memory is 32 GB short with 2 hosts down", "Memory covers one host failure");
-        assertThat(overview(tight, policy).headline()).endsWith("one host failure, but the policy's N+2 is not met.");
-        assertThat(overview(tight, policy.replace('2', '1')).headline()).endsWith("one host failure.");
+        EnvironmentOverview tight = overview(TestInventories.cluster(4, 66), policy);
+        EnvironmentOverview ample = overview(TestInventories.cluster(4, 12), policy);
 
-        Inventory ample = TestInventories.cluster(4, 12);
-        assertThat(titles(ample, policy)).contains("Memory covers 2 host failures");
-        assertThat(overview(ample, policy).headline()).endsWith("one host failure.");
-        assertThat(titles(TestInventories.cluster(2, 4), policy)).contains("The policy's N+2 is not met");
+        assertThat(tight.headline()).isEqualTo(tight.compliance().violation().orElseThrow() + " " + ample.headline());
+        assertThat(ample.compliance().violation()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
         "50, 20, ''",
         "85, 0, ''",
-        "85, 20, Storage headroom may be below policy",
+        "85, 20, Storage headroom is below policy",
         "95, 0, Storage has little headroom",
         "110, 0, Storage is overprovisioned"
     })

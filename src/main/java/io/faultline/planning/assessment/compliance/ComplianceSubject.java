@@ -1,0 +1,42 @@
+package io.faultline.planning.assessment.compliance;
+
+import io.faultline.advisor.Need;
+import io.faultline.advisor.Technology;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CurrentStateFact.HostFailover;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.StorageLayout;
+import io.faultline.planning.design.Topology;
+import io.faultline.planning.result.verdict.Change;
+import java.util.List;
+
+/// What is compared with a policy: a cluster as it is, or a proposed design.
+///
+/// @param existing whether nothing of it is proposed, so that its assumed figures are unknown
+/// @param otherFacts those that `design` does not yield
+/// @param layoutKnown whether it is known if the hosts are clustered, and on which storage
+/// @param replicationKnown whether VMs without a known replica certainly have none
+/// @param changes what a proposed design requires
+public record ComplianceSubject(
+        InfrastructureDesign design,
+        boolean existing,
+        List<DesignFact> otherFacts,
+        boolean layoutKnown,
+        boolean replicationKnown,
+        List<Change> changes) {
+
+    /// Describes a design as it is after its required changes.
+    public static ComplianceSubject proposed(InfrastructureDesign design, List<Change> changes) {
+        Topology topology = design.topology();
+        boolean copied = design.groups().stream()
+                .map(group -> group.technologies().get(Need.UNPLANNED_HOST_FAILURE))
+                .allMatch(technology -> technology != null && technology != Technology.BACKUP);
+        var failover = new HostFailover(
+                design.hosts().size(),
+                Told.of(topology.clustered()),
+                Told.of(topology.storage() != StorageLayout.Kind.LOCAL_DISKS),
+                copied || design.replicatesVms());
+        return new ComplianceSubject(design, false, List.of(failover), true, true, changes);
+    }
+}

@@ -1,0 +1,91 @@
+package io.faultline.planning.assessment.compliance;
+
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.advisor.facts.DesignFact;
+import io.faultline.advisor.facts.DesignLayout;
+import io.faultline.advisor.facts.PoolLayout;
+import io.faultline.advisor.facts.QuorumVotes;
+import io.faultline.advisor.facts.Remedy;
+import io.faultline.advisor.facts.ReplicaStatus;
+import io.faultline.advisor.facts.RuleResult;
+import io.faultline.planning.design.DesignValues;
+import io.faultline.planning.result.compliance.ComplianceState;
+import io.faultline.planning.result.verdict.Phrases;
+import java.util.List;
+import java.util.Optional;
+
+/// What one rule says about a limit.
+///
+/// @param missing the name of the figure that an Unknown result lacks; may be empty
+record LimitResult(RuleResult result, ComplianceState state, String missing, String detail) {
+
+    /// Reads a result. It is Unknown if the rule has judged a value that the design only assumes.
+    ///
+    /// @param facts all that the rules were given
+    static LimitResult of(RuleResult result, ComplianceSubject subject, List<DesignFact> facts) {
+        DesignValues values = subject.design().values();
+        if (result.outcome() == CheckOutcome.OPEN
+                || result.outcome() == CheckOutcome.NOT_CHECKED
+                || !result.condition().isEmpty()) {
+            return new LimitResult(result, ComplianceState.UNKNOWN, missingFigure(result, values), result.text());
+        }
+        Optional<ScenarioField<?>> assumed = assumedFigure(result, subject, facts);
+        if (assumed.isPresent()) {
+            String label = assumed.get().label();
+            return new LimitResult(
+                    result,
+                    ComplianceState.UNKNOWN,
+                    label,
+                    "The result depends on a value that is not specified: " + label + ".");
+        }
+        ComplianceState state =
+                result.outcome() == CheckOutcome.FAILED ? ComplianceState.VIOLATES : ComplianceState.COMPLIES;
+        return new LimitResult(result, state, "", result.text());
+    }
+
+    /// Returns the label of the first value that a result depends on and that is not stated; may be empty.
+    static String missingFigure(RuleResult result, DesignValues values) {
+        return result.fields().stream()
+                .filter(field -> !values.isStated(field))
+                .map(ScenarioField::label)
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Optional<ScenarioField<?>> assumedFigure(
+            RuleResult result, ComplianceSubject subject, List<DesignFact> facts) {
+        boolean witnessUnknown = result.matched(QuorumVotes.class)
+                .filter(votes -> votes.hasWitness() == Told.UNKNOWN)
+                .isPresent();
+        if (witnessUnknown && result.outcome() == CheckOutcome.FAILED && result.remedy() == Remedy.CONFIGURE_WITNESS) {
+            return Optional.of(ScenarioField.WITNESS);
+        }
+        boolean poolExists = subject.existing()
+                || facts.stream().anyMatch(fact -> fact instanceof DesignLayout layout && layout.existingPool());
+        boolean judgesResiliency =
+                result.outcome() != CheckOutcome.FAILED || result.remedy() == Remedy.CHANGE_RESILIENCY;
+        boolean readsResiliency = result.matched(PoolLayout.class).isPresent()
+                && !PolicyLimit.S2D_NODES.rules().contains(result.rule());
+        return poolExists
+                        && readsResiliency
+                        && judgesResiliency
+                        && !subject.design().values().isStated(ScenarioField.RESILIENCY)
+                ? Optional.of(ScenarioField.RESILIENCY)
+                : Optional.empty();
+    }
+
+    /// Returns the result as Unknown if it is a shortage of capacity that counts VMs without a replica.
+    LimitResult forPartialReplication(List<DesignFact> facts) {
+        boolean partial =
+                facts.stream().anyMatch(fact -> fact instanceof ReplicaStatus replicas && replicas.missing() > 0);
+        return partial && state == ComplianceState.VIOLATES
+                ? new LimitResult(
+                        result,
+                        ComplianceState.UNKNOWN,
+                        "Group of the replicated VMs",
+                        "Only some VMs are replicated, and this counts all of them. " + detail)
+                : this;
+    }
+}
