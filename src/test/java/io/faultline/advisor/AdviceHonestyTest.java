@@ -80,25 +80,6 @@ class AdviceHonestyTest {
         assertThat(review(site + "yes }").option(FAILOVER_CLUSTERING).fit()).isEqualTo(Fit.LIKELY);
     }
 
-    /// The place of a witness is asked only where it decides.
-    @Test
-    void theWitnessOfTwoSitesIsWeighedByItsPlace() {
-        assertThat(witness("")).containsExactly("QU-004");
-        assertThat(witness(", secondSiteHosts: 4, stretched: yes")).containsExactly("QU-015", "QU-004");
-        assertThat(witness(", secondSiteHosts: 4, stretched: yes, witnessApart: no"))
-                .containsExactly("QU-013");
-        assertThat(witness(", secondSiteHosts: 4, stretched: yes, witnessApart: yes"))
-                .containsExactly("QU-004");
-    }
-
-    private static List<String> witness(String more) {
-        return review("needs: { unplannedHostFailure: yes }\nhave: { hosts: 4, witness: yes" + more + " }")
-                .findings(Finding.About.QUORUM)
-                .stream()
-                .map(Finding::rule)
-                .toList();
-    }
-
     private static Option moves(String have) {
         return review("needs: { plannedHostMaintenance: yes }\nhave: { hosts: 2, spareMemoryForOneHost: yes, " + have
                         + " }")

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Records which design rules succeed scenario rules.
 public final class RuleHistory {
@@ -37,6 +38,11 @@ public final class RuleHistory {
     /// Returns the IDs of the scenario rules that were ported to a design rule, in order.
     public static List<String> earlierIds(String id) {
         return EARLIER_IDS.getOrDefault(id, List.of());
+    }
+
+    /// Returns the IDs of the deleted rules, which stored exceptions may still name.
+    public static Stream<String> deletedIds() {
+        return SUCCESSORS.entrySet().stream().filter(entry -> entry.getValue().getFirst().equals("deleted")).map(Map.Entry::getKey).sorted();
     }
 
     private static Map<String, List<String>> read(String name) {

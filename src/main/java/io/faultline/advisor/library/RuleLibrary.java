@@ -4,6 +4,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.drools.RuleBase;
+import io.faultline.advisor.history.RuleHistory;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.SavedText;
@@ -131,8 +132,9 @@ public final class RuleLibrary {
 
     /// Returns every ID that an exception can name.
     public List<String> ids() {
-        return Stream.of(rules, overrides.inherited())
-                .flatMap(byId -> byId.keySet().stream())
+        return Stream.of(rules.keySet().stream(), overrides.inherited().keySet().stream(), RuleHistory.deletedIds())
+                .flatMap(ids -> ids)
+                .distinct()
                 .toList();
     }
 

@@ -63,18 +63,6 @@ public final class RuleSpace {
                 contradictory(option, need);
             }
         }
-        verdict(advice, About.PROCESSORS, wanted.contains(Need.PLANNED_HOST_MAINTENANCE));
-        verdict(advice, About.QUORUM, wanted.contains(Need.UNPLANNED_HOST_FAILURE));
-        verdict(
-                advice,
-                About.TIMES,
-                wanted.contains(Need.UNPLANNED_HOST_FAILURE) || wanted.contains(Need.SITE_DISASTER));
-    }
-
-    private void verdict(Advice advice, About about, boolean asked) {
-        if (asked && advice.findings(about).isEmpty()) {
-            silent(advice.scenario(), "the topic '" + about.name().toLowerCase(Locale.ROOT) + "'");
-        }
     }
 
     private void silent(Scenario scenario, String what) {

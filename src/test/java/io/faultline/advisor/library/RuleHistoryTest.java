@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.history.RuleHistory;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,14 @@ class RuleHistoryTest {
                                 .isEmpty()))
                 .as("Only rules about quick migration and shared-nothing moves, for which no design is built")
                 .containsExactly("FA-021", "FA-022", "FA-023", "FA-033", "LM-021");
+    }
+
+    @Test
+    void anExceptionMayNameADeletedRuleAndChangesNothing() {
+        List<String> deleted = RuleHistory.deletedIds().toList();
+
+        assertThat(deleted).hasSize(30).isSubsetOf(SHIPPED.ids()).noneMatch(id -> SHIPPED.find(id).isPresent());
+        assertThat(SHIPPED.disabled(deleted)).containsExactlyInAnyOrderElementsOf(deleted);
     }
 
     @Test
