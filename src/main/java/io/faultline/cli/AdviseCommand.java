@@ -5,6 +5,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioReader;
 import io.faultline.cli.rules.RuleOptions;
+import io.faultline.cli.rules.UntestedRules;
 import io.faultline.cli.verdict.VerdictExit;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.report.AdviceSummary;
@@ -204,16 +205,17 @@ final class AdviseCommand implements Callable<Integer> {
             BillOfMaterialsFile.write(billOfMaterials, assessment.recommended());
         }
         runbookFile.ifPresent(target -> target.write(assessment, limits));
+        var untested = UntestedRules.of(advisor);
         switch (output) {
             case JSON -> {
                 ObjectNode answer = json(assessment, proofs, assessor);
                 imported.ifPresent(advice -> answer.set("environment", advice.json(sweeps)));
-                Answers.print(Stream.of(answer));
+                Answers.print(Stream.of(untested.mark(answer)));
             }
-            case SUMMARY -> System.out.print(AdviceSummary.write(assessment));
-            case TEXT -> System.out.print(ReportText.write(report(assessment, proofs, assessor, imported)));
+            case SUMMARY -> System.out.print(untested.mark(AdviceSummary.write(assessment)));
+            case TEXT -> System.out.print(untested.mark(ReportText.write(report(assessment, proofs, assessor, imported))));
             case MARKDOWN ->
-                System.out.writeBytes(ReportMarkdown.write(report(assessment, proofs, assessor, imported))
+                System.out.writeBytes(untested.mark(ReportMarkdown.write(report(assessment, proofs, assessor, imported)))
                         .getBytes(StandardCharsets.UTF_8));
         }
         System.out.flush();

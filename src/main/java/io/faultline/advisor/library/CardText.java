@@ -39,6 +39,14 @@ final class CardText {
                 link(file, section(file, sections, "Source"), rule));
     }
 
+    /// Returns the card of a rule that has none. Unless it cites a fact, it counts as a standard of the organization.
+    static RuleCard generate(String file, String rule) {
+        String title = first(file, rule, TITLE, "a rule whose name is a sentence");
+        String id = first(file, rule, ID, "an ID such as @id(\"ORG-001\")");
+        String fact = FACT.matcher(rule).results().map(match -> match.group(1)).findFirst().orElse(RuleCard.INTERNAL_SOURCE + id);
+        return new RuleCard(id, "", "", title + " (untested)", fact, title, "", "", "", "Untested rule " + id);
+    }
+
     private static Map<String, String> sections(String card) {
         Map<String, String> sections = new TreeMap<>();
         for (String part : card.split("(?m)^## ")) {

@@ -37,6 +37,15 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
         return new RuleFile(root + "/" + name + ".drl", rule, card, reader.apply(name + ".suite.yaml"));
     }
 
+    /// Reads a rule that has neither a card nor a suite.
+    static RuleFile untested(String path, String rule) {
+        return new RuleFile(path, rule, CardText.generate(path, rule), "");
+    }
+
+    public boolean isUntested() {
+        return suite.isEmpty();
+    }
+
     public String id() {
         return card.id();
     }

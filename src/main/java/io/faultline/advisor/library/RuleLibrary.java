@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public final class RuleLibrary {
     }
 
     private static RuleLibrary readShipped() {
-        Map<String, RuleFile> rules = read("rules", lines(resource(INDEX)), RuleLibrary::resource);
+        Map<String, RuleFile> rules = read(lines(resource(INDEX)), name -> RuleFile.read("rules", name, RuleLibrary::resource));
         return new RuleLibrary(rules, ProductLimits.shipped(), RuleOverrides.NONE);
     }
 
@@ -70,14 +71,32 @@ public final class RuleLibrary {
     ///
     /// @throws ProblemException if a card lacks a part, two rules have one id, or `library.yaml` is refused
     public static RuleLibrary in(Path folder) {
+        return in(folder, false);
+    }
+
+    /// Reads a folder as [#in] does, or a single `.drl` file, and accepts rules that have neither a card nor a suite.
+    public static RuleLibrary withUntested(Path source) {
+        if (!Files.isRegularFile(source)) {
+            return in(source, true);
+        }
+        RuleFile rule = RuleFile.untested(shown(source), text(Path.of(""), source.toString()));
+        return withOwn(Map.of(rule.id(), rule), ProductLimits.shipped(), false);
+    }
+
+    private static RuleLibrary in(Path folder, boolean allowUntested) {
         Function<String, String> reader = name -> text(folder, name);
         ProductLimits limits = Files.isRegularFile(folder.resolve(ProductLimits.FILE))
                 ? ProductLimits.shipped()
                         .overriddenBy(shown(folder.resolve(ProductLimits.FILE)), reader.apply(ProductLimits.FILE))
                 : ProductLimits.shipped();
         boolean standsAlone = Files.isRegularFile(folder.resolve(INDEX));
-        Map<String, RuleFile> own =
-                read(shown(folder), standsAlone ? lines(reader.apply(INDEX)) : names(folder), reader);
+        Predicate<String> untested = name -> allowUntested
+                && Stream.of(".md", ".suite.yaml").allMatch(end -> Files.notExists(folder.resolve(name + end)));
+        Map<String, RuleFile> own = read(
+                standsAlone ? lines(reader.apply(INDEX)) : names(folder),
+                name -> untested.test(name)
+                        ? RuleFile.untested(shown(folder) + "/" + name + ".drl", reader.apply(name + ".drl"))
+                        : RuleFile.read(shown(folder), name, reader));
         Map<String, RuleFile> shipped = shipped().rules;
         Path manifest = folder.resolve(RuleManifest.FILE);
         if (Files.isRegularFile(manifest)) {
@@ -87,6 +106,11 @@ public final class RuleLibrary {
                     standsAlone,
                     own.keySet().stream().filter(shipped::containsKey).findFirst());
         }
+        return withOwn(own, limits, standsAlone);
+    }
+
+    private static RuleLibrary withOwn(Map<String, RuleFile> own, ProductLimits limits, boolean standsAlone) {
+        Map<String, RuleFile> shipped = shipped().rules;
         own.values().forEach(DesignRuleForm::validate);
         Map<String, RuleFile> all = new TreeMap<>(standsAlone ? Map.of() : shipped);
         all.putAll(own);
@@ -193,12 +217,12 @@ public final class RuleLibrary {
     }
 
     /// All that is wrong with any of them is told at once.
-    private static Map<String, RuleFile> read(String root, List<String> names, Function<String, String> reader) {
+    private static Map<String, RuleFile> read(List<String> names, Function<String, RuleFile> reader) {
         Map<String, RuleFile> rules = new TreeMap<>();
         List<Problem> problems = new ArrayList<>();
         for (String name : names) {
             try {
-                RuleFile file = RuleFile.read(root, name, reader);
+                RuleFile file = reader.apply(name);
                 RuleFile other = rules.putIfAbsent(file.id(), file);
                 if (other != null) {
                     problems.add(Problem.at(

@@ -7,6 +7,7 @@ import io.faultline.cli.Answers;
 import io.faultline.cli.InventoryFiles;
 import io.faultline.cli.OptionInput;
 import io.faultline.cli.rules.RuleOptions;
+import io.faultline.cli.rules.UntestedRules;
 import io.faultline.cli.verdict.VerdictExit;
 import io.faultline.planning.assessment.compliance.ComplianceBuilder;
 import io.faultline.planning.assessment.current.CurrentCompliance;
@@ -95,10 +96,11 @@ public final class AuditCommand implements Callable<Integer> {
                     .maybe("Add one, such as spareHosts: N+1."));
         }
         ComplianceTable table = audit(scenario, rules);
+        var untested = UntestedRules.of(advisor);
         switch (output) {
-            case TABLE -> System.out.print(ReportText.write(ComplianceSections.audit(table, basis(scenario))));
+            case TABLE -> System.out.print(untested.mark(ReportText.write(ComplianceSections.audit(table, basis(scenario)))));
             case JSON ->
-                Answers.print(Stream.of(ComplianceJson.of(table)
+                Answers.print(Stream.of(untested.mark(ComplianceJson.of(table))
                         .put("policy", scenario.policy().name())
                         .put(
                                 "assessmentDate",
@@ -108,7 +110,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
         System.out.flush();
         if (output != Format.TABLE) {
-            System.err.println(table.headline());
+            System.err.println(untested.mark(table.headline()));
         }
         boolean fails =
                 table.count(ComplianceState.VIOLATES) > 0 || (unknownFails && table.count(ComplianceState.UNKNOWN) > 0);

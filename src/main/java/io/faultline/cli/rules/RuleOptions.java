@@ -23,7 +23,7 @@ public final class RuleOptions {
     @Option(
             names = "--rules",
             paramLabel = "DIR",
-            description = "folder of custom rules, see rules/README.md; default: the built-in rules")
+            description = "folder of custom rules, or one .drl file, see rules/README.md; default: the built-in rules")
     private @Nullable Path rules;
 
     @Option(
@@ -46,7 +46,7 @@ public final class RuleOptions {
     private @Nullable String date;
 
     public Advisor loadAdvisor() {
-        return rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.in(rules));
+        return rules == null ? Advisor.shipped() : Advisor.of(RuleLibrary.withUntested(rules));
     }
 
     public Optional<Path> policyFile() {

@@ -1,5 +1,6 @@
 package io.faultline.cli.whatif;
 
+import io.faultline.cli.rules.UntestedRules;
 import io.faultline.planning.report.ReportText;
 import io.faultline.planning.report.json.EvidenceJson;
 import io.faultline.planning.result.verdict.Check;
@@ -41,7 +42,7 @@ final class WhatIfOutput {
                 .filter(lines -> !lines.isEmpty())
                 .map(lines -> String.join("\n", lines) + "\n")
                 .collect(Collectors.joining("\n"));
-        return ReportText.withPlainPunctuation(text);
+        return UntestedRules.of(rules.advisor()).mark(ReportText.withPlainPunctuation(text));
     }
 
     static ObjectNode json(WhatIfTopic topic, WhatIfValues values, WhatIfAnswer answer, WhatIfRules rules) {
@@ -60,7 +61,7 @@ final class WhatIfOutput {
         root.put("page", "/" + topic.path(values));
         root.put("rules", rules.advisor().library().revision());
         rules.context().off().forEach(root.putArray("off")::add);
-        return root;
+        return UntestedRules.of(rules.advisor()).mark(root);
     }
 
     /// Table rows are aligned with spaces, and commands are indented. Wrapping would break both.

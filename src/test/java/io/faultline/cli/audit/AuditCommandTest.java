@@ -2,6 +2,7 @@ package io.faultline.cli.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.cli.Ran;
 import java.io.IOException;
 import java.io.StringReader;
@@ -151,6 +152,22 @@ class AuditCommandTest {
     void anAuditWithoutALimitIsRefused() throws IOException {
         assertThat(audit("name: Empty").code()).isEqualTo(2);
         assertThat(Ran.by("audit", inventory).code()).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("long")
+    void aLoneRuleFileRunsAsUntestedButDoesNotPassLint() throws IOException {
+        Path rules = Files.createDirectories(folder.resolve("rules/site"));
+        Path rule = Files.writeString(
+                rules.resolve("density.drl"),
+                Files.readString(Path.of("src/docs/examples/policy-rules/site/vm-density.drl")).replace("> 50", "> 5"));
+
+        Ran answer = audit("name: Own rules only", "--rules", rule.toString(), "--format", "json");
+
+        assertThat(states(answer, "ORG-001")).containsExactly("PROD violates", "R&D Köln complies");
+        assertThat(json(answer).path("untestedRules").valueStream().map(JsonNode::asString)).containsExactly("ORG-001");
+        assertThat(RuleLibrary.withUntested(folder.resolve("rules")).customRules()).containsOnlyKeys("ORG-001");
+        assertThat(Ran.by("lint", "rules", "--rules", folder.resolve("rules").toString()).err()).contains("density.md");
     }
 
     @Test
