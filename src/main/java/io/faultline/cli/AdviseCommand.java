@@ -213,10 +213,12 @@ final class AdviseCommand implements Callable<Integer> {
                 Answers.print(Stream.of(untested.mark(answer)));
             }
             case SUMMARY -> System.out.print(untested.mark(AdviceSummary.write(assessment)));
-            case TEXT -> System.out.print(untested.mark(ReportText.write(report(assessment, proofs, assessor, imported))));
+            case TEXT ->
+                System.out.print(untested.mark(ReportText.write(report(assessment, proofs, assessor, imported))));
             case MARKDOWN ->
-                System.out.writeBytes(untested.mark(ReportMarkdown.write(report(assessment, proofs, assessor, imported)))
-                        .getBytes(StandardCharsets.UTF_8));
+                System.out.writeBytes(
+                        untested.mark(ReportMarkdown.write(report(assessment, proofs, assessor, imported)))
+                                .getBytes(StandardCharsets.UTF_8));
         }
         System.out.flush();
         verdictCode = exit.report(assessment.recommended());

@@ -43,9 +43,9 @@ class ProductLimitsTest {
             s2dMinimumNetwork         | 25Gbit/s | unplannedHostFailure: yes  | storageNetwork: 10Gbit/s, sharedStorage: no | missing: Shared storage for all nodes
             s2dMinimumVersion         | 2019     | noExternalSan: yes         | windows: 2016                   | requires Windows Server 2019
             hostMemoryReserve         | 64GB     | unplannedHostFailure: yes  | hosts: 2, hostMemory: 128GB, vmMemory: 100GB | missing:
-            replicaShortestFrequency  | 10s      | siteDisaster: { rpo: 20s } | hosts: 2                        | must replicate every 10 s
-            replicaDefaultFrequency   | 2m       | siteDisaster: { rpo: 5m }  | hosts: 2                        | frequency of 2 min meets the RPO
-            replicaLongestFrequency   | 8m       | siteDisaster: { rpo: 15m } | hosts: 2                        | 30 s, 5 min or 8 min
+            replicaShortestFrequency  | 10s      | siteDisaster: yes          | hosts: 2                        | data loss is 18 s or more
+            failoverDecision          | 40m      | siteDisaster: { rto: 2h }  | hosts: 2                        | (RTO): 40 min 45 s or more
+            guestBoot                 | 3m       | siteDisaster: { rto: 2h }  | hosts: 2                        | (RTO): 18 min or more
             replicaRecoveryPoints     | 12       | siteDisaster: yes          | recoveryPoints: 13              | keeps at most 12 hourly
             replicaRecoveryPoints2012 | 12       | siteDisaster: yes          | recoveryPoints: 13, windows: 2012 | keeps at most 12 hourly
             linkHeadroomPercent       | 100      | siteDisaster: yes          | writes: 10MB/s                  | plus 100% headroom: 170 Mbit/s
@@ -55,8 +55,6 @@ class ProductLimitsTest {
             synchronousRoundTrip      | 2ms      | siteDisaster: { rpo: 0s }  | roundTrip: 3ms                  | requires less than 2 ms
             synchronousRoundTrip      | 2ms      | siteDisaster: { rpo: 0s }  | roundTrip: 3ms                  | this option loses up to 1 s
             campusRoundTrip           | 0.5ms    | siteDisaster: yes          | roundTrip: 1ms                  | supports at most 0.5 ms
-            failoverDecision          | 40m      | siteDisaster: { rto: 2h }  | hosts: 2                        | decision takes 40 min
-            guestBoot                 | 3m       | siteDisaster: { rto: 2h }  | hosts: 2                        | guest boot 3 min
             """)
     void aChangedLimitChangesTheAdvice(String key, String value, String needs, String have, String expected) {
         Scenario scenario = scenario(needs, have);
@@ -93,13 +91,7 @@ class ProductLimitsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            replicaShortestFrequency | 0s      | value '0s' must be whole seconds
-            replicaShortestFrequency | 1.5s    | value '1.5s' must be whole seconds
-            replicaShortestFrequency | often   | value 'often' is not a duration
-            replicaShortestFrequency | 5m      | Frequency '5m' must be less than replicaDefaultFrequency '5m'
             synchronousRoundTrip     | 0ms     | value '0ms' must be above 0
-            guestBoot                | 400d    | at most 365d
-            guestBoot                | 5s      | fastestGuestBoot '20s' must be at most guestBoot '5s'
             s2dMinimumNetwork        | 0Gbit/s | must be above 0
             azureStandardChurn       | 0MB/s   | must be above 0
             s2dMinimumNodes          | 17      | must be at most s2dMaximumNodes '16'

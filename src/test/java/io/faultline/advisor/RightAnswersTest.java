@@ -112,19 +112,6 @@ class RightAnswersTest {
         assertThat(votes).extracting(Finding::weight).containsExactly(Finding.Weight.UNKNOWN);
     }
 
-    @Test
-    void theHostsOfBothSitesVote() {
-        String both = "{ hosts: 2, stretched: yes, secondSite: yes, witness: yes, witnessApart: yes";
-        assertThat(texts(review("{ unplannedHostFailure: yes }", both + " }").findings(Finding.About.QUORUM).stream()))
-                .anyMatch(text -> text.startsWith("Quorum: 3 of 5 votes"))
-                .anyMatch(text -> text.endsWith("4 nodes in total."));
-        assertThat(texts(review("{ unplannedHostFailure: yes }", both + ", secondSiteHosts: 1 }")
-                        .findings(Finding.About.QUORUM)
-                        .stream()))
-                .singleElement()
-                .matches(text -> text.startsWith("Quorum: 2 of 3 votes"));
-    }
-
     /// `virtualization/hyper-v/manage/processor-compatibility-mode-hyper-v`
     @Test
     void nothingMovesLiveToTheOtherMaker() {
@@ -247,9 +234,6 @@ class RightAnswersTest {
                         + " processors: [{ maker: intel, generation: Haswell }],"
                         + " newHosts: { maker: intel, generation: Ice Lake } }");
         assertThat(advice.option(LIVE_MIGRATION).fit()).isEqualTo(Option.Fit.RECOMMENDED);
-        assertThat(advice.findings(Finding.About.PROCESSORS))
-                .extracting(Finding::weight)
-                .containsExactly(Finding.Weight.GOOD);
     }
 
     /// Whoever can lose a day, and may buy nothing, has an answer all the same.

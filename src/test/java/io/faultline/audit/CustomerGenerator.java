@@ -78,6 +78,7 @@ public final class CustomerGenerator {
         var workload = new Customer(seed, source, vms, groups, totals, peakFactor, profile, values);
         new HardwareGenerator(dice, workload, values).draw();
         new SettingGenerator(dice, workload, values).draw();
+        new SettingGenerator(new Dice(new SplittableRandom(~seed)), workload, values).drawStandards();
         return workload.with(source.listsHosts() ? placed(workload) : vms, groups);
     }
 

@@ -76,6 +76,19 @@ record SettingGenerator(Dice dice, Customer workload, Map<String, String> values
         put(RARE, "policy.preferredArchitectures", oneOrList(ARCHITECTURES));
     }
 
+    /// Draws the limits on architectures and targets. Give it dice of its own, so that a seed keeps its other values.
+    void drawStandards() {
+        put(RARE, "policy.forbiddenArchitectures", oneOrList(ARCHITECTURES));
+        put(RARE, "policy.minimumS2dNodes", dice.between(3, 4));
+        put(RARE, "policy.maximumRoundTrip", dice.pick("1ms", "3ms"));
+        for (String need : List.of("plannedHostMaintenance", "unplannedHostFailure", "siteDisaster")) {
+            put(RARE, "policy.needs." + need, dice.pick("yes", "no", "{ rpo: 1d, rto: 2d }"));
+        }
+        if (dice.chance(RARE)) {
+            values.putIfAbsent("off", "[{ rule: DPO-001, cluster: Another }]");
+        }
+    }
+
     private void drawRecovery() {
         put(0.25, "have.guestBoot", dice.pick("30s", "1m", "3m", "5m"));
         put(0.2, "have.decision", dice.pick("5m", "10m", "1h"));

@@ -74,6 +74,7 @@ class AdviseCommandTest {
     void aFolderOfRulesThatCannotBeReadIsToldByFile() throws IOException {
         Files.createDirectories(folder.resolve("house"));
         Files.writeString(folder.resolve("house/no-card.drl"), "package faultline.rules.house;\n");
+        Files.writeString(folder.resolve("house/no-card.suite.yaml"), "rule: ORG-001\n");
         assertThat(faultline("advise", EXAMPLES + "site-disaster.yaml", "--rules", folder.toString()))
                 .isEqualTo(2);
         assertThat(said).contains("no-card.md: The file does not exist").containsPattern("\n[A-Za-z].+[.?]");

@@ -160,7 +160,11 @@ class PackagedCommandsIT {
         assertThat(run("simulate", EXAMPLES + "simulate.yaml").out())
                 .contains("\"event\":\"NodeIsolated\"", "\"state\":");
         assertThat(run("advise", EXAMPLES + "advise.yaml").out()).contains("\"recommended\":[\"FAILOVER_CLUSTERING\"]");
-        Outcome audit = run("audit", "--policy", "src/docs/examples/policies/production.yaml", "src/docs/examples/workshop/inventory");
+        Outcome audit = run(
+                "audit",
+                "--policy",
+                "src/docs/examples/policies/production.yaml",
+                "src/docs/examples/workshop/inventory");
         assertThat(audit.exitCode()).as(audit.err()).isEqualTo(3);
         assertThat(run("what-if", "cpu", "Xeon Gold 6130", "Xeon Gold 6430").out())
                 .contains("compatibility mode");

@@ -39,7 +39,7 @@ public record DesignPolicy(
 
     /// A situation that the policy requires, and how the design recovers from it at worst.
     ///
-    /// Present in the compliance table, for each situation under the policy's `needs`.
+    /// Present in the compliance table, for each situation that the policy requires.
     public record PolicyRequirement(
             @Figure("Requirement") Need need,
             @Figure("A technology protects every VM") Told covered,

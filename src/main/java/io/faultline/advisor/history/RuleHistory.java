@@ -42,7 +42,10 @@ public final class RuleHistory {
 
     /// Returns the IDs of the deleted rules, which stored exceptions may still name.
     public static Stream<String> deletedIds() {
-        return SUCCESSORS.entrySet().stream().filter(entry -> entry.getValue().getFirst().equals("deleted")).map(Map.Entry::getKey).sorted();
+        return SUCCESSORS.entrySet().stream()
+                .filter(entry -> entry.getValue().getFirst().equals("deleted"))
+                .map(Map.Entry::getKey)
+                .sorted();
     }
 
     private static Map<String, List<String>> read(String name) {

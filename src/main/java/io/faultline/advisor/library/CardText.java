@@ -43,7 +43,11 @@ final class CardText {
     static RuleCard generate(String file, String rule) {
         String title = first(file, rule, TITLE, "a rule whose name is a sentence");
         String id = first(file, rule, ID, "an ID such as @id(\"ORG-001\")");
-        String fact = FACT.matcher(rule).results().map(match -> match.group(1)).findFirst().orElse(RuleCard.INTERNAL_SOURCE + id);
+        String fact = FACT.matcher(rule)
+                .results()
+                .map(match -> match.group(1))
+                .findFirst()
+                .orElse(RuleCard.INTERNAL_SOURCE + id);
         return new RuleCard(id, "", "", title + " (untested)", fact, title, "", "", "", "Untested rule " + id);
     }
 

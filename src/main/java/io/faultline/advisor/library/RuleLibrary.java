@@ -61,7 +61,8 @@ public final class RuleLibrary {
     }
 
     private static RuleLibrary readShipped() {
-        Map<String, RuleFile> rules = read(lines(resource(INDEX)), name -> RuleFile.read("rules", name, RuleLibrary::resource));
+        Map<String, RuleFile> rules =
+                read(lines(resource(INDEX)), name -> RuleFile.read("rules", name, RuleLibrary::resource));
         return new RuleLibrary(rules, ProductLimits.shipped(), RuleOverrides.NONE);
     }
 

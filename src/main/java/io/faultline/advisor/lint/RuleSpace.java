@@ -2,7 +2,6 @@ package io.faultline.advisor.lint;
 
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.Advisor;
-import io.faultline.advisor.Finding.About;
 import io.faultline.advisor.Line;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
@@ -18,7 +17,6 @@ import io.faultline.advisor.library.RuleFinding;
 import io.faultline.advisor.library.RuleSuite;
 import io.faultline.source.Problem;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -98,7 +98,8 @@ public final class AuditCommand implements Callable<Integer> {
         ComplianceTable table = audit(scenario, rules);
         var untested = UntestedRules.of(advisor);
         switch (output) {
-            case TABLE -> System.out.print(untested.mark(ReportText.write(ComplianceSections.audit(table, basis(scenario)))));
+            case TABLE ->
+                System.out.print(untested.mark(ReportText.write(ComplianceSections.audit(table, basis(scenario)))));
             case JSON ->
                 Answers.print(Stream.of(untested.mark(ComplianceJson.of(table))
                         .put("policy", scenario.policy().name())

@@ -9,7 +9,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record UntestedRules(List<String> ids) {
 
     public static UntestedRules of(Advisor advisor) {
-        return new UntestedRules(advisor.library().rules().stream().filter(RuleFile::isUntested).map(RuleFile::id).toList());
+        return new UntestedRules(advisor.library().rules().stream()
+                .filter(RuleFile::isUntested)
+                .map(RuleFile::id)
+                .toList());
     }
 
     /// Returns a text for people, which starts with a notice if there are such rules.

@@ -18,6 +18,7 @@ import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.answer.ScenarioAnswer;
 import io.faultline.planning.result.answer.TechnologyAnswer;
+import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
@@ -31,6 +32,7 @@ import io.faultline.planning.result.verdict.VerdictText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -149,10 +151,26 @@ public final class AdviceSummary {
                     "Policy",
                     design.compliance().rows().stream()
                             .filter(row -> row.state() != ComplianceState.NOT_APPLICABLE)
-                            .map(row -> (row.title() + " (" + row.required() + "): " + row.result() + ". "
-                                            + ComplianceSections.note(row))
-                                    .strip()));
+                            .map(AdviceSummary::limit));
+            list("Required by the policy", changesByPolicy());
         }
+    }
+
+    private static String limit(ComplianceRow row) {
+        return row.state().title() + ": " + row.title() + " (" + (row.actual().isEmpty() ? "" : row.actual() + "; ")
+                + "required: " + row.required() + ").";
+    }
+
+    /// Names each change once, with all limits that cause it.
+    private Stream<String> changesByPolicy() {
+        Map<String, List<String>> limits = new LinkedHashMap<>();
+        for (ComplianceRow row : design.compliance().rows()) {
+            row.changes()
+                    .forEach(change -> limits.computeIfAbsent(change, _ -> new ArrayList<>())
+                            .add(row.title()));
+        }
+        return limits.entrySet().stream()
+                .map(entry -> entry.getKey() + " (" + String.join(", ", entry.getValue()) + ").");
     }
 
     /// Writes what the results require and rest on.

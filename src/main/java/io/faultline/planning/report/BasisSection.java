@@ -17,6 +17,7 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
     void write(SectionWriter out) {
         out.section("Basis");
         out.prose((EvidenceText.basis(design.scenario())
+                        + compliance()
                         + findings.map(BasisSection::source).orElse(""))
                 .strip());
         out.bullets(exceptions());
@@ -30,6 +31,12 @@ record BasisSection(DesignResult design, Optional<EnvironmentFindings> findings)
                         .orElse("")
                 + (unchecked.isEmpty() ? "" : "Not checked: " + unchecked + ". ")
                 + "Nothing was tested on real hosts.");
+    }
+
+    private String compliance() {
+        return design.compliance().rows().isEmpty()
+                ? ""
+                : " Compliance: " + design.compliance().summary() + ".";
     }
 
     /// Names the rules by their titles. The full appendix has their IDs.

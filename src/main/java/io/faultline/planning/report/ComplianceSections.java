@@ -79,7 +79,7 @@ public final class ComplianceSections {
     }
 
     /// Returns why a design does not keep a limit, or what it needs to keep it; may be empty.
-    static String note(ComplianceRow row) {
+    private static String note(ComplianceRow row) {
         if (row.needsAttention()) {
             return row.detail();
         }

@@ -154,6 +154,7 @@ public final class DecisionReport {
         new PurchaseSections(evidence.bill(), out).notes(design.bill().notes(PurchaseNote.Kind.QUOTE));
         requirements(evidence.proof(), evidence.seed());
         appendix.coverage(design.coverage(), this::cite);
+        ComplianceSections.record(evidence.findings().map(EnvironmentFindings::compliance), design.compliance(), out);
         evidence.findings().ifPresent(found -> {
             EnvironmentSections.write(found, design, out);
             FailureSections.write(found, out);

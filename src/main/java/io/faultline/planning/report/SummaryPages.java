@@ -43,7 +43,6 @@ record SummaryPages(
         out.newPage();
 
         new PurchaseSections(bill, out).lines();
-        ComplianceSections.record(findings.map(EnvironmentFindings::compliance), design.compliance(), out);
         out.section("Open questions");
         out.bullets(Stream.concat(
                         design.questions().stream(),

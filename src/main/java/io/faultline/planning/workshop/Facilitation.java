@@ -211,7 +211,10 @@ public class Facilitation {
         deleteWithSandboxes(id, () -> {
             store.workshops().deleteInventory(id);
             Scenario given = store.answers().find(id).orElseThrow().answers().given();
-            save(id, WorkshopAnswers.of(Tiers.unassignAll(given).withOutOfScope(List.of())));
+            save(
+                    id,
+                    WorkshopAnswers.of(
+                            Tiers.unassignAll(given).withOutOfScope(List.of()).forCluster("")));
             store.workshops().setFailure(id, Optional.empty());
             store.workshops().setSelection(id, WorkshopSelection.DEFAULT);
         });

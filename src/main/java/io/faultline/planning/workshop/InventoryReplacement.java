@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop;
 
+import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.environment.ListedVm;
@@ -100,9 +101,20 @@ public final class InventoryReplacement {
                                 .map(name -> new TierRule(name, rule.filter(), rule.tier()))
                                 .stream())
                 .toList();
-        return answers.withScenario(applyRules(followRenames(), rules))
+        return answers.withScenario(applyRules(followRenames(), rules).withExemptions(followClusters()))
                 .withTierRules(rules)
                 .select(successorOf(before.cluster()).orElse(largestCluster), kept);
+    }
+
+    /// An exception for a renamed cluster takes its new name.
+    private List<RuleExemption> followClusters() {
+        return before.given().exemptions().stream()
+                .map(entry -> new RuleExemption(
+                        entry.rule(),
+                        entry.reason(),
+                        entry.expires(),
+                        successorOf(entry.cluster()).orElse(entry.cluster())))
+                .toList();
     }
 
     /// Clears the old and the new names first, because a VM can take the name of another.

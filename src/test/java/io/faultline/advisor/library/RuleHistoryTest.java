@@ -33,7 +33,10 @@ class RuleHistoryTest {
     void anExceptionMayNameADeletedRuleAndChangesNothing() {
         List<String> deleted = RuleHistory.deletedIds().toList();
 
-        assertThat(deleted).hasSize(30).isSubsetOf(SHIPPED.ids()).noneMatch(id -> SHIPPED.find(id).isPresent());
+        assertThat(deleted)
+                .hasSize(30)
+                .isSubsetOf(SHIPPED.ids())
+                .noneMatch(id -> SHIPPED.find(id).isPresent());
         assertThat(SHIPPED.disabled(deleted)).containsExactlyInAnyOrderElementsOf(deleted);
     }
 

@@ -160,14 +160,19 @@ class AuditCommandTest {
         Path rules = Files.createDirectories(folder.resolve("rules/site"));
         Path rule = Files.writeString(
                 rules.resolve("density.drl"),
-                Files.readString(Path.of("src/docs/examples/policy-rules/site/vm-density.drl")).replace("> 50", "> 5"));
+                Files.readString(Path.of("src/docs/examples/policy-rules/site/vm-density.drl"))
+                        .replace("> 50", "> 5"));
 
         Ran answer = audit("name: Own rules only", "--rules", rule.toString(), "--format", "json");
 
         assertThat(states(answer, "ORG-001")).containsExactly("PROD violates", "R&D Köln complies");
-        assertThat(json(answer).path("untestedRules").valueStream().map(JsonNode::asString)).containsExactly("ORG-001");
-        assertThat(RuleLibrary.withUntested(folder.resolve("rules")).customRules()).containsOnlyKeys("ORG-001");
-        assertThat(Ran.by("lint", "rules", "--rules", folder.resolve("rules").toString()).err()).contains("density.md");
+        assertThat(json(answer).path("untestedRules").valueStream().map(JsonNode::asString))
+                .containsExactly("ORG-001");
+        assertThat(RuleLibrary.withUntested(folder.resolve("rules")).customRules())
+                .containsOnlyKeys("ORG-001");
+        assertThat(Ran.by("lint", "rules", "--rules", folder.resolve("rules").toString())
+                        .err())
+                .contains("density.md");
     }
 
     @Test

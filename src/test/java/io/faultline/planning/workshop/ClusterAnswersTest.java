@@ -7,6 +7,7 @@ import io.faultline.account.AccountRoom;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Answer;
 import io.faultline.advisor.Holdings;
+import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
@@ -145,6 +146,19 @@ class ClusterAnswersTest {
         facilitation.importInventory(id, next, inputs().revision());
         assertThat(members()).containsExactlyInAnyOrder("erp", "sql2", "sql3");
         assertThat(inputs().given().outOfScope()).containsExactly("we*", "shop");
+    }
+
+    @Test
+    void anAcceptedDeviationFollowsItsClusterAndIsDeletedWithTheInventory() {
+        var accepted = new RuleExemption("DPO-005", "Change 12", Optional.empty(), "Prod");
+        facilitation.editScenario(id, given -> given.withExemptions(List.of(accepted, RuleExemption.of("FC-040"))));
+
+        facilitation.importInventory(id, sites("Main", SQL1, SQL2, WEB, REMOTE));
+        assertThat(inputs().forCluster("Main").scenario().off()).containsExactly("DPO-005", "FC-040");
+        assertThat(inputs().forCluster("DR").scenario().off()).containsExactly("FC-040");
+
+        facilitation.deleteInventory(id);
+        assertThat(inputs().given().exemptions()).containsExactly(RuleExemption.of("FC-040"));
     }
 
     @Test

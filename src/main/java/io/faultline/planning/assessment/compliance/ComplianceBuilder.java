@@ -3,6 +3,7 @@ package io.faultline.planning.assessment.compliance;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.architecture.StandardArchitecture;
 import io.faultline.advisor.facts.CurrentStateFact.VolumeSpace;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignPolicy;
@@ -18,13 +19,13 @@ import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.verdict.Change;
-import io.faultline.planning.result.verdict.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,9 +33,17 @@ import java.util.stream.Stream;
 public final class ComplianceBuilder {
 
     static final String LAYOUT = "Clustering and storage";
+    static final String REPLICATION = "Replication";
+
+    private static final Set<StandardArchitecture> REPLICATING = Set.of(
+            StandardArchitecture.REPLICA_PAIR,
+            StandardArchitecture.CLUSTER_WITH_REPLICA,
+            StandardArchitecture.SITE_RECOVERY,
+            StandardArchitecture.STORAGE_REPLICA,
+            StandardArchitecture.APPLICATION_REPLICATION);
 
     private static final Comparator<LimitResult> WORST_LAST =
-            Comparator.comparing(LimitResult::state).thenComparing(one -> -ActualFigure.margin(one.result()));
+            Comparator.comparing(LimitResult::state).thenComparingDouble(one -> -ActualFigure.margin(one.result()));
 
     private final ComplianceSubject subject;
     private final DesignRuleRunner rules;
@@ -140,8 +149,7 @@ public final class ComplianceBuilder {
                         .or(() -> worst.map(one -> actual(limit, one)))
                         .orElse(""),
                 unreported
-                        .map(name -> "The result depends on a value that is not specified: " + name
-                                + ".")
+                        .map(name -> "The result depends on a value that is not specified: " + name + ".")
                         .or(() -> worst.map(LimitResult::detail))
                         .orElse(""),
                 worst.filter(_ -> unreported.isEmpty())
@@ -191,8 +199,13 @@ public final class ComplianceBuilder {
         }
         return switch (limit) {
             case STORAGE_HEADROOM -> Optional.of("Sizes of volumes and disks").filter(_ -> worst.isEmpty());
-            case SPARE_HOSTS, CLOUD_SERVICES, WITNESS_TYPE, RESILIENCY_TYPE, S2D_NODES, ARCHITECTURE ->
+            case SPARE_HOSTS, CLOUD_SERVICES, WITNESS_TYPE, RESILIENCY_TYPE, S2D_NODES ->
                 Optional.of(LAYOUT).filter(_ -> !subject.layoutKnown());
+            case ARCHITECTURE -> {
+                boolean mayReplicate = !subject.replicationKnown()
+                        && policy.forbiddenArchitectures().stream().anyMatch(REPLICATING::contains);
+                yield subject.layoutKnown() ? Optional.of(REPLICATION).filter(_ -> mayReplicate) : Optional.of(LAYOUT);
+            }
             default -> Optional.empty();
         };
     }

@@ -12,7 +12,6 @@ import io.faultline.advisor.facts.ReplicaStatus;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.result.compliance.ComplianceState;
-import io.faultline.planning.result.verdict.Phrases;
 import java.util.List;
 import java.util.Optional;
 

@@ -133,7 +133,7 @@ final class RequirementFacts {
         if (demand.need() == Need.UNPLANNED_HOST_FAILURE && !subject.layoutKnown()) {
             unknown = ComplianceBuilder.LAYOUT;
         } else if (demand.need() == Need.SITE_DISASTER && !subject.replicationKnown()) {
-            unknown = "Replication";
+            unknown = ComplianceBuilder.REPLICATION;
         } else if (demand.need() == Need.SITE_DISASTER && subject.existing() && allowsBackup(demand)) {
             unknown = ScenarioField.BACKUP_INTERVAL.label();
         }

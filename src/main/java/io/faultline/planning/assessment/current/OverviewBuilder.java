@@ -263,7 +263,8 @@ public final class OverviewBuilder {
         if (checks.about(PoolCapacity.class).anyMatch(result -> result.outcome() == FAILED)) {
             return Optional.of("storage is short");
         }
-        return checks.about(MemoryCapacity.class).anyMatch(result -> result.outcome() == FAILED)
+        return compliance.violation().isEmpty()
+                        && checks.about(MemoryCapacity.class).anyMatch(result -> result.outcome() == FAILED)
                 ? Optional.of("memory headroom is short")
                 : Optional.empty();
     }

@@ -48,7 +48,7 @@ final class RecordLink {
         // Free text could identify the learner.
         var unnamed = scenario.withName("")
                 .withPolicy(scenario.policy().withName(""))
-                .withExemptions(scenario.exemptions().stream()
+                .withExemptions(scenario.forCluster("").exemptions().stream()
                         .map(entry -> new RuleExemption(entry.rule(), "", entry.expires()))
                         .toList());
         String design = query.including(Asking.AIM, Asking.KEY).getQueryString();

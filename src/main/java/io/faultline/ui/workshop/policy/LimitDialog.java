@@ -55,7 +55,8 @@ public final class LimitDialog extends FlowDialog {
     private void addRule(RuleFile rule, RuleLibrary library) {
         add(Explained.card(rule.card()));
         if (!library.customRules().containsKey(rule.id())) {
-            add(source("Drools source", rule.rule()), source("Test cases", rule.suite()));
+            String withoutImports = rule.rule().substring(rule.rule().indexOf("\nrule ") + 1);
+            add(source("Drools source", withoutImports), source("Test cases", rule.suite()));
         }
     }
 

@@ -97,12 +97,14 @@ public final class PolicyDialog {
                         String::valueOf,
                         List.of(3, 4, 5)),
                 binder.quantity(
-                        "Maximum round trip in a stretch or campus cluster",
+                        "Maximum round trip within a cluster",
                         PolicyProperties.MAXIMUM_ROUND_TRIP,
                         ScenarioField.ROUND_TRIP::type,
                         List.of("1 ms", "2 ms", "5 ms")),
                 date,
-                binder.name("Policy name", PolicyProperties.NAME),
+                binder.name("Policy name", PolicyProperties.NAME));
+        Div types = Pieces.div(
+                "field-grid",
                 binder.checkbox("Allow cloud services", PolicyProperties.ALLOW_CLOUD),
                 binder.checkbox("Require a supported Windows Server", PolicyProperties.REQUIRE_SUPPORT),
                 binder.checkboxes(
@@ -139,7 +141,9 @@ public final class PolicyDialog {
                         new Div(heading, messages, exceptions),
                         fields,
                         new H3("Required protection"),
-                        situations())
+                        situations(),
+                        new H3("Platform and architectures"),
+                        types)
                 .wide()
                 .open();
     }

@@ -107,16 +107,17 @@ class ComplianceArithmeticTest {
                     policy: { spareHosts: %s, headroomPercent: %s, vcpusPerCore: 0.%s, oldestWindows: %s,
                               allowCloudServices: no, minimumS2dNodes: %s, forbiddenArchitectures: [s2dCluster] }
                     """.formatted(
-                    windows,
-                    witness.equals("none") ? "witness: no" : "witnessKind: " + witness,
-                    pooled ? "resiliency: threeWayMirror" : "sharedStorage: yes",
-                    spare,
-                    headroom,
-                    vcpuTenths,
-                    oldest,
-                    poolNodes);
+                            windows,
+                            witness.equals("none") ? "witness: no" : "witnessKind: " + witness,
+                            pooled ? "resiliency: threeWayMirror" : "sharedStorage: yes",
+                            spare,
+                            headroom,
+                            vcpuTenths,
+                            oldest,
+                            poolNodes);
             var cluster = new InventoryCluster("Prod", Holdings.UNKNOWN, pooled, Map.of(), "");
-            var inventory = new Inventory(InventorySource.RVTOOLS, List.of(cluster), hosts, guests, List.of(), List.of());
+            var inventory =
+                    new Inventory(InventorySource.RVTOOLS, List.of(cluster), hosts, guests, List.of(), List.of());
             return CurrentCompliance.of(
                             TestInventories.environment(inventory, scenario),
                             Optional.of(volumeGigabytes * TestInventories.GB),

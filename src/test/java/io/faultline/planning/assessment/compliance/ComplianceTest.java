@@ -110,6 +110,8 @@ class ComplianceTest {
         forbiddenArchitectures | forbiddenArchitectures: [s2dCluster]     | SAN            | COMPLIES | shared storage
         forbiddenArchitectures | forbiddenArchitectures: [s2dCluster]     | hosts: 4, POOL | VIOLATES | S2D
         forbiddenArchitectures | forbiddenArchitectures: [stretchCluster] | STRETCH        | VIOLATES | Stretch
+        forbiddenArchitectures | forbiddenArchitectures: [storageReplica] | SAN            | UNKNOWN  | Replication
+        forbiddenArchitectures | forbiddenArchitectures: [storageReplica] | SAN, secondSite: no | COMPLIES | shared storage
         unplannedHostFailure | needs: {unplannedHostFailure: {rto: 10m}} | SAN, SIZES, vmMemory: 160GB | COMPLIES | RPO 0
         unplannedHostFailure | needs: {unplannedHostFailure: {rto: 4m}}  | SAN, SIZES, vmMemory: 160GB | VIOLATES | RTO
         unplannedHostFailure | needs: {unplannedHostFailure: yes} | SAN, SIZES, vmMemory: 301GB | VIOLATES | Not met

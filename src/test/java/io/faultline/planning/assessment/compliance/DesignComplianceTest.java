@@ -13,7 +13,6 @@ import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.ComplianceRow;
-import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
@@ -53,7 +52,7 @@ class DesignComplianceTest {
         assertThat(nodes.state()).isEqualTo(COMPLIES);
         assertThat(nodes.changes()).singleElement().asString().contains("4 in total");
         assertThat(AdviceSummary.write(assessment).replaceAll("\\s+", " "))
-                .contains(nodes.title(), nodes.result(), nodes.changes().getFirst());
+                .contains(nodes.title(), nodes.state().title(), nodes.changes().getFirst());
     }
 
     @Test
@@ -86,7 +85,9 @@ class DesignComplianceTest {
                         .technologies())
                 .contains(Technology.STRETCHED_CLUSTER);
         assertThat(tooFar.technologies()).doesNotContain(Technology.STRETCHED_CLUSTER);
-        assertThat(tooFar.choice().orElseThrow().others()).map(other -> other.reason().rule()).contains("DPO-009");
+        assertThat(tooFar.choice().orElseThrow().others())
+                .map(other -> other.reason().rule())
+                .contains("DPO-009");
     }
 
     @Test

@@ -173,9 +173,10 @@ class EnvironmentOverviewTest {
                 cluster(4, 66),
                 "needs: {unplannedHostFailure: yes}\npolicy: {spareHosts: 2}\nhave: {sharedStorage: yes, witness: yes}");
         assertThat(overview.headline()).endsWith(", but 1 requirement is not met.");
-        assertThat(titles(overview))
-                .startsWith("Memory is 32 GB short with 2 hosts down")
-                .noneMatch(title -> title.startsWith("Not met"));
+        assertThat(overview.findings())
+                .filteredOn(finding -> finding.severity() == EnvironmentFinding.Severity.PROBLEM)
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.detail()).contains("N+2"));
     }
 
     @Test

@@ -130,7 +130,9 @@ class ScenarioAnswerTest {
     void statingTheDefaultSpareHostChangesNothing() {
         String roomy = NO_BUDGET.replace("betweenSites: 20Mbit/s", "betweenSites: 1Gbit/s");
 
-        assertThat(summary(roomy + "policy: { spareHosts: 1 }"))
+        // The lines on compliance are all that it adds.
+        assertThat(summary(roomy + "policy: { spareHosts: 1 }")
+                        .replaceAll("(?m)^(The policy is violated|Policy):.*\\n( {4}.*\\n)*", ""))
                 .contains("(site failure)")
                 .isEqualTo(summary(roomy));
         assertThat(summary(roomy + "policy: { spareHosts: 2 }")).isNotEqualTo(summary(roomy));
