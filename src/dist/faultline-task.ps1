@@ -228,7 +228,7 @@ function Install-Task($Existing) {
         }
     }
     $readable = @(foreach ($key in 'https-certificate', 'https-key', 'https-password-file', 'ca-file',
-        'database-password-file', 'oidc-secret-file', 'labs', 'rules') {
+        'database-password-file', 'oidc-secret-file', 'labs', 'rules', 'policy') {
         if (-not $settings[$key]) { continue }
         $path = Resolve-Setting $settings[$key]
         if (-not (Test-Path -LiteralPath $path)) { throw "${settingsFile}: The path of $key does not exist. Correct it." }

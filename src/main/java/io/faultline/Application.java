@@ -2,6 +2,7 @@ package io.faultline;
 
 import com.vaadin.flow.spring.annotation.EnableVaadin;
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
 import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
@@ -91,6 +92,7 @@ public class Application {
             settings.postgres().ifPresent(postgres -> context.registerBean(PostgresSettings.class, () -> postgres));
             settings.postgres().ifPresent(_ -> context.registerBean(FixedContent.class, content));
             context.registerBean(DataFolder.class, settings::data);
+            settings.policy().ifPresent(policy -> context.registerBean(PolicyFile.class, () -> policy));
             settings.oidc().ifPresent(oidc -> context.registerBean(OidcSettings.class, () -> oidc));
             settings.https().ifPresent(https -> https.registerWith(context));
             context.registerBean(Restart.class, () -> meanwhile -> {
@@ -116,7 +118,7 @@ public class Application {
             return RecoveringDataSource.open(settings.data()).monitored();
         }
         var version = new ServerVersion(
-                ModelVersion.CURRENT, content.get().labsHash(), content.get().rulesHash());
+                ModelVersion.CURRENT, content.get().labsHash(), content.get().rulesHash(settings.policy()));
         var database =
                 PostgresDatabase.open(settings.postgres().get(), settings.deployment(), version, settings.data());
         if (Files.exists(settings.data().database())) {

@@ -1,5 +1,6 @@
 package io.faultline;
 
+import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
 import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.PostgresSettings;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /// @param port 0 takes any free one
 /// @param labs a folder of the user's labs; empty for the shipped ones
 /// @param rules a folder of the user's rules; empty for the shipped ones
+/// @param policy the organization's standard for the advisor
 /// @param proxy the proxy whose `X-Forwarded` headers are trusted
 /// @param idleTimeout how long a sign-in lasts without any action
 /// @param oidc the OpenID provider; it becomes a bean and not an argument, because it contains a secret
@@ -28,6 +30,7 @@ public record ServerSettings(
         int port,
         Optional<Path> labs,
         Optional<Path> rules,
+        Optional<PolicyFile> policy,
         Optional<String> proxy,
         Duration idleTimeout,
         Optional<OidcSettings> oidc,
@@ -43,7 +46,19 @@ public record ServerSettings(
 
     ServerSettings withPort(int other) {
         return new ServerSettings(
-                data, postgres, deployment, host, other, labs, rules, proxy, idleTimeout, oidc, monitoring, https);
+                data,
+                postgres,
+                deployment,
+                host,
+                other,
+                labs,
+                rules,
+                policy,
+                proxy,
+                idleTimeout,
+                oidc,
+                monitoring,
+                https);
     }
 
     /// Returns the settings as Spring Boot arguments.

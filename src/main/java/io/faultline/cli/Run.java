@@ -4,7 +4,10 @@ import static io.faultline.cli.OptionInput.problem;
 
 import io.faultline.Application;
 import io.faultline.ServerSettings;
+import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.cli.demo.DemoServer;
+import io.faultline.cli.rules.EnforcedPolicy;
 import io.faultline.coordination.Deployment;
 import io.faultline.database.DataFolder;
 import io.faultline.database.DiskErrors;
@@ -98,6 +101,13 @@ final class Run implements Callable<Integer> {
     private @Nullable Path rules;
 
     @Option(
+            names = "--policy",
+            paramLabel = "FILE",
+            description = "the organization's policy, which scenarios can tighten but not loosen; "
+                    + "read at startup; see policies.md in the manual")
+    private @Nullable Path policy;
+
+    @Option(
             names = "--proxy",
             paramLabel = "ADDRESS",
             description = "address, host name or network of the HTTPS reverse proxy; X-Forwarded headers from "
@@ -162,6 +172,7 @@ final class Run implements Callable<Integer> {
 
     private int serve(SettingsFile file, Map<String, String> environment) throws Exception {
         validate();
+        var standard = Optional.ofNullable(policy).map(this::readPolicy);
         var httpsSettings = https.settings(host, file, environment);
         var folders = data.folder();
         var oidcSettings = oidc.settings(environment);
@@ -180,6 +191,7 @@ final class Run implements Callable<Integer> {
                 port,
                 Optional.ofNullable(labs),
                 Optional.ofNullable(rules),
+                standard,
                 Optional.ofNullable(proxy),
                 idleTimeout,
                 oidcSettings,
@@ -193,6 +205,14 @@ final class Run implements Callable<Integer> {
         }
         BackgroundTraining.start();
         return 0;
+    }
+
+    private PolicyFile readPolicy(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw problem("--policy", "The file '" + file + "' does not exist.", "Check the path given with --policy.");
+        }
+        return EnforcedPolicy.read(file, rules == null ? RuleLibrary.shipped() : RuleLibrary.in(rules))
+                .content();
     }
 
     private static void allowOnly(ParseResult given, String mode, List<String> allowed) {

@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// @param model the version of the simulation model
 /// @param labs a hash of the labs, at most 64 characters
-/// @param rules a hash of the rules, at most 64 characters
+/// @param rules a hash of the rules and the policy, at most 64 characters
 public record ServerVersion(int model, String labs, String rules) {
     /// Returns a phrase for each value that differs from the stored one.
     List<String> differencesFrom(ServerVersion stored) {
@@ -19,7 +19,7 @@ public record ServerVersion(int model, String labs, String rules) {
             differences.add(difference("the labs", labs, stored.labs));
         }
         if (!rules.equals(stored.rules)) {
-            differences.add(difference("the rules", rules, stored.rules));
+            differences.add(difference("the rules or the policy", rules, stored.rules));
         }
         return differences;
     }

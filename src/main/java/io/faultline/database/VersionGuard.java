@@ -159,7 +159,7 @@ final class VersionGuard {
             throw refusal(
                     "Other servers are using the database, and this one differs in " + String.join(" and ", differences)
                             + ".",
-                    "Start it with their version of Faultline and their --labs and --rules, or stop them all first. "
+                    "Start it with their version of Faultline and their --labs, --rules and --policy, or stop them all first. "
                             + "A running backup also counts, and so does a crashed server for up to three leases.");
         }
         sessions.endOtherServers(sql);

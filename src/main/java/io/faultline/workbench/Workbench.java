@@ -10,6 +10,7 @@ import io.faultline.account.person.Person;
 import io.faultline.account.person.PersonId;
 import io.faultline.coordination.gate.WorkGate;
 import io.faultline.lab.Mode;
+import io.faultline.lab.reader.DecisionLab;
 import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptAccess;
@@ -311,6 +312,16 @@ public class Workbench {
     @ForSignedIn
     public List<AttemptRow> mine() {
         return rows(around.attempts().of(current.require().id()));
+    }
+
+    /// Returns whether a person has started a scenario assignment and can still work on it.
+    @ForAnyone
+    public boolean isWorkingOnScenario(PersonId person) {
+        return around.attempts().of(person).stream()
+                .filter(opening -> opening.task() instanceof Task.OfLab(var lab) && DecisionLab.is(lab))
+                .filter(opening ->
+                        opening.handedIn().isEmpty() && opening.closure().isEmpty() && !opening.replaced())
+                .anyMatch(opening -> policy.accessTo(opening).refusal().isEmpty());
     }
 
     /// Which of these people is in which attempt, or was within the last day; those who are there now come first.

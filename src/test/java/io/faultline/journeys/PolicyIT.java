@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.format.ExamplePolicies;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,27 @@ class PolicyIT extends Journey {
         page.getByLabel("End date").press("Enter");
         JoinIT.button(page, "Accept").press("Enter");
         assertThat(version).hasText("Waived: 2019");
+        Assertions.assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void theDesignsAreComparedByLimitAndARuleOpensInTheCatalog() {
+        open("/advisor?step=options&s=" + ScenarioLink.of(CLUSTER.withPolicy(ExamplePolicies.ALL.getFirst())));
+        page.locator(".comparison-row:visible")
+                .filter(new Locator.FilterOptions().setHasText("Policy"))
+                .first()
+                .locator("button")
+                .click();
+        assertThat(page.locator(".compliance-cell").first()).containsText("Complies");
+        check("policy-options");
+
+        open("/rules");
+        page.getByLabel("Word or ID").fill("witness policy");
+        check("rules");
+        page.locator(".rule-results a[href$=DPO-003]").press("Enter");
+        assertThat(page.locator(".rule-details")).isFocused();
+        assertThat(page.locator(".rule-source").first()).containsText("DPO-003");
+        check("rules-rule");
         Assertions.assertThat(problems).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.source.YamlNode;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Reads and writes the `off:` list of scenarios and policy files.
 public final class ExemptionText {
@@ -49,7 +50,12 @@ public final class ExemptionText {
         List<String> entries = exemptions.stream().map(ExemptionText::text).toList();
         return entries.stream().allMatch(RuleCard::isId)
                 ? "off: [" + String.join(", ", entries) + "]\n"
-                : "off:\n  - " + String.join("\n  - ", entries) + "\n";
+                : "off:\n" + entries(exemptions);
+    }
+
+    /// Returns the lines that follow the key.
+    public static String entries(List<RuleExemption> exemptions) {
+        return exemptions.stream().map(entry -> "  - " + text(entry) + "\n").collect(Collectors.joining());
     }
 
     private static String text(RuleExemption exemption) {

@@ -52,6 +52,7 @@ public final class DemoServer {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 IDLE_TIMEOUT,
                 Optional.empty(),
                 monitoring,

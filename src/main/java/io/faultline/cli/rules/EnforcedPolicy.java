@@ -1,14 +1,11 @@
 package io.faultline.cli.rules;
 
-import io.faultline.advisor.OrganizationPolicy;
-import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.PolicyText;
-import io.faultline.advisor.history.RuleHistory;
-import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.cli.Answers;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.source.Problem;
 import io.faultline.source.RetiredKeys;
 import io.faultline.source.Yaml;
@@ -16,13 +13,13 @@ import io.faultline.source.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The file of `--policy`, which a scenario can tighten but not loosen.
-record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) {
+/// Reads the file of `--policy`, and warns of each value of a scenario that it overrides.
+public record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) {
 
-    static EnforcedPolicy read(Path file, RuleLibrary library) {
+    /// Reads a policy file, and refuses one that disables a rule that the library lacks.
+    public static EnforcedPolicy read(Path file, RuleLibrary library) {
         String text = Answers.text(file);
         OrganizationPolicyReader.PolicyFile content = OrganizationPolicyReader.read(file.toString(), text);
         requireKnownRules(Yaml.read(file.toString(), text), library);
@@ -48,9 +45,10 @@ record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) 
     ///
     /// @param source the scenario's file, for line numbers
     Scenario applyTo(Scenario scenario, YamlNode source, RuleLibrary library) {
-        OrganizationPolicy merged = content.policy().tightenedBy(scenario.policy());
+        var standard = new StandardPolicy(content, library);
+        Scenario governed = standard.applyTo(scenario);
         Map<String, String> requested = PolicyText.values(scenario.policy());
-        PolicyText.values(merged.withName(""))
+        PolicyText.values(governed.policy().withName(""))
                 .forEach((key, value) -> source.optional("policy")
                         .flatMap(section -> section.optional(key))
                         .filter(_ -> !value.equals(requested.get(key)))
@@ -64,22 +62,12 @@ record EnforcedPolicy(String file, OrganizationPolicyReader.PolicyFile content) 
                         "assessmentDate " + node.text() + " is ignored with --policy.",
                         "Use --date to assess on another day."));
         disabledRules(source)
-                .filter(id -> enforcesPolicy(id.text(), library))
+                .filter(id -> standard.isEnforcedBy(id.text()))
                 .forEach(id -> warn(
                         id,
                         "The exception for " + id.text() + " is ignored, because the rule enforces the policy.",
                         "Move the exception to off: in " + file + "."));
-        Stream<RuleExemption> permitted =
-                scenario.exemptions().stream().filter(exemption -> !enforcesPolicy(exemption.rule(), library));
-        return scenario.withPolicy(merged)
-                .withExemptions(
-                        Stream.concat(content.exemptions().stream(), permitted).toList())
-                .withAssessmentDate(Optional.empty());
-    }
-
-    private static boolean enforcesPolicy(String id, RuleLibrary library) {
-        return Stream.concat(library.find(id).stream(), RuleHistory.portedTo(id).flatMap(library::find).stream())
-                .anyMatch(RuleFile::enforcesPolicy);
+        return governed;
     }
 
     private static void warn(YamlNode node, String message, String suggestion) {

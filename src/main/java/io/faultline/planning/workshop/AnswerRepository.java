@@ -3,6 +3,7 @@ package io.faultline.planning.workshop;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.inventory.InventoryJson;
 import io.faultline.stored.StoredScenarios;
@@ -23,7 +24,7 @@ final class AnswerRepository {
     /// @param inventory as it is stored
     record StoredInputs(int revision, WorkshopAnswers answers, Optional<String> inventory) {
 
-        WorkshopInputs resolve(LocalDate today, ProductLimits limits) {
+        WorkshopInputs resolve(LocalDate today, ProductLimits limits, Optional<StandardPolicy> standard) {
             return WorkshopInputs.of(
                     revision,
                     answers,
@@ -31,7 +32,8 @@ final class AnswerRepository {
                             .map(StoredText::unpack)
                             .map(json -> InventoryJson.read(json, StoredScenarios::convertHoldings)),
                     today,
-                    limits);
+                    limits,
+                    standard);
         }
     }
 

@@ -47,7 +47,12 @@ public final class InventoryReplacement {
         WorkshopAnswers answers =
                 before.inventory().isEmpty() ? WorkshopAnswers.of(before.given()) : carryOver(names.getFirst());
         after = WorkshopInputs.of(
-                before.revision() + 1, answers, Optional.of(inventory), before.today(), before.limits());
+                before.revision() + 1,
+                answers,
+                Optional.of(inventory),
+                before.today(),
+                before.limits(),
+                before.standard());
     }
 
     public WorkshopInputs before() {

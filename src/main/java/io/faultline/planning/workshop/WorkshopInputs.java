@@ -4,6 +4,7 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.advisor.architecture.StandardArchitecture;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;
@@ -22,6 +23,7 @@ import java.util.Optional;
 /// @param environment empty without an inventory, or if `problem` says why it cannot be built
 /// @param today       the assessment date, unless the scenario states one
 /// @param limits      those with which the environment is built
+/// @param standard    the server's policy, if it applies
 public record WorkshopInputs(
         int revision,
         WorkshopAnswers answers,
@@ -31,13 +33,13 @@ public record WorkshopInputs(
         Optional<Environment> environment,
         String problem,
         LocalDate today,
-        ProductLimits limits) {
+        ProductLimits limits,
+        Optional<StandardPolicy> standard) {
 
     /// Identifies the list of designs. Adding or removing an architecture changes it, but starts no revision.
-    public record Version(int revision, List<StandardArchitecture> compared) {
-
-        static Version of(int revision, WorkshopAnswers answers) {
-            return new Version(revision, answers.given().target().compared());
+    public record Version(int revision, List<StandardArchitecture> compared, boolean underStandard) {
+        static Version of(int revision, WorkshopAnswers answers, Optional<StandardPolicy> standard) {
+            return new Version(revision, answers.given().target().compared(), standard.isPresent());
         }
     }
 
@@ -46,13 +48,13 @@ public record WorkshopInputs(
             WorkshopAnswers answers,
             Optional<Inventory> inventory,
             LocalDate today,
-            ProductLimits limits) {
+            ProductLimits limits,
+            Optional<StandardPolicy> standard) {
         Optional<InventoryClusters> clusters = inventory.map(listed -> InventoryClusters.of(listed, limits));
         Optional<Environment> environment = Optional.empty();
         String problem = "";
         try {
-            environment = clusters.map(all -> all.environment(
-                    answers.options(), answers.withoutPrices().given().withDefaultDate(today)));
+            environment = clusters.map(all -> all.environment(answers.options(), assessed(answers, standard, today)));
         } catch (ProblemException invalid) {
             problem = describe(invalid);
         }
@@ -65,16 +67,22 @@ public record WorkshopInputs(
                 environment,
                 problem,
                 today,
-                limits);
+                limits,
+                standard);
+    }
+
+    private static Scenario assessed(WorkshopAnswers answers, Optional<StandardPolicy> standard, LocalDate today) {
+        Scenario given = answers.withoutPrices().given();
+        return standard.map(policy -> policy.applyTo(given)).orElse(given).withDefaultDate(today);
     }
 
     /// Returns the inputs of a scenario that is not stored and has no inventory.
-    public static WorkshopInputs of(int revision, Scenario given, LocalDate today) {
-        return of(revision, WorkshopAnswers.of(given), Optional.empty(), today, ProductLimits.shipped());
+    public static WorkshopInputs of(int revision, Scenario given, LocalDate today, Optional<StandardPolicy> standard) {
+        return of(revision, WorkshopAnswers.of(given), Optional.empty(), today, ProductLimits.shipped(), standard);
     }
 
     public Version version() {
-        return Version.of(revision, answers);
+        return Version.of(revision, answers, standard);
     }
 
     WorkshopInputs withPrices(UnitPrices prices) {
@@ -87,7 +95,8 @@ public record WorkshopInputs(
                 environment,
                 problem,
                 today,
-                limits);
+                limits,
+                standard);
     }
 
     public static String describe(ProblemException invalid) {
@@ -98,6 +107,16 @@ public record WorkshopInputs(
     /// Returns the scenario as the facilitator entered it for the selected cluster.
     public Scenario given() {
         return answers.given();
+    }
+
+    /// Returns the scenario as it was entered, under the server's policy.
+    public Scenario governed() {
+        return standard.map(policy -> policy.applyTo(given())).orElseGet(this::given);
+    }
+
+    /// Returns whether an exception for a rule can only be made in the server's policy file.
+    public boolean enforcesStandard(String rule) {
+        return standard.filter(policy -> policy.isEnforcedBy(rule)).isPresent();
     }
 
     public EnvironmentOptions options() {
@@ -119,7 +138,7 @@ public record WorkshopInputs(
     public WorkshopInputs forCluster(String name) {
         return name.equals(cluster())
                 ? this
-                : of(revision, answers.select(name, answers.byCluster(cluster())), inventory, today, limits);
+                : of(revision, answers.select(name, answers.byCluster(cluster())), inventory, today, limits, standard);
     }
 
     WorkshopAnswers answersWith(EnvironmentOptions other) {
@@ -154,7 +173,7 @@ public record WorkshopInputs(
     public Scenario scenario() {
         return environment
                 .map(Environment::scenario)
-                .orElseGet(() -> answers.withoutPrices().given().withDefaultDate(today));
+                .orElseGet(() -> assessed(answers, standard, today).forCluster(""));
     }
 
     @Override

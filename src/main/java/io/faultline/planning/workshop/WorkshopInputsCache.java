@@ -2,6 +2,7 @@ package io.faultline.planning.workshop;
 
 import io.faultline.advisor.ProductLimits;
 import io.faultline.coordination.ChangeFeed;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.workshop.WorkshopRepository.Header;
 import java.time.LocalDate;
@@ -38,8 +39,10 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
     }
 
     /// Returns the inputs at the revision of the header or a later one.
-    synchronized WorkshopInputs get(Header workshop, LocalDate today, ProductLimits limits) {
-        CachedInputs cached = inputs.computeIfPresent(workshop.id(), (_, known) -> refresh(known, today, limits));
+    synchronized WorkshopInputs get(
+            Header workshop, LocalDate today, ProductLimits limits, Optional<StandardPolicy> standard) {
+        CachedInputs cached =
+                inputs.computeIfPresent(workshop.id(), (_, known) -> refresh(known, today, limits, standard));
         if (cached != null
                 && cached.value().revision() == workshop.revision()
                 && cached.priceRevision() == workshop.priceRevision()) {
@@ -49,10 +52,10 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
         if (stored.inventory().isEmpty()) {
             forget(workshop.id());
         }
-        var version = WorkshopInputs.Version.of(stored.revision(), stored.answers());
+        var version = WorkshopInputs.Version.of(stored.revision(), stored.answers(), standard);
         var loaded = cached != null && cached.value().version().equals(version)
                 ? cached.value().withPrices(stored.answers().given().prices())
-                : stored.resolve(today, limits);
+                : stored.resolve(today, limits, standard);
         inputs.put(workshop.id(), new CachedInputs(loaded, workshop.priceRevision()));
         if (inputs.size() > CAPACITY) {
             var oldest = inputs.pollFirstEntry();
@@ -63,12 +66,16 @@ final class WorkshopInputsCache implements ChangeFeed.Listener {
         return loaded;
     }
 
-    private static CachedInputs refresh(CachedInputs cached, LocalDate today, ProductLimits limits) {
+    private static CachedInputs refresh(
+            CachedInputs cached, LocalDate today, ProductLimits limits, Optional<StandardPolicy> standard) {
         WorkshopInputs known = cached.value();
-        return known.today().equals(today) && known.limits().canonicalText().equals(limits.canonicalText())
+        return known.today().equals(today)
+                        && known.standard().equals(standard)
+                        && known.limits().canonicalText().equals(limits.canonicalText())
                 ? cached
                 : new CachedInputs(
-                        WorkshopInputs.of(known.revision(), known.answers(), known.inventory(), today, limits),
+                        WorkshopInputs.of(
+                                known.revision(), known.answers(), known.inventory(), today, limits, standard),
                         cached.priceRevision());
     }
 

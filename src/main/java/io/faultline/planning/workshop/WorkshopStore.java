@@ -2,6 +2,7 @@ package io.faultline.planning.workshop;
 
 import io.faultline.advisor.ProductLimits;
 import io.faultline.coordination.ChangeFeed;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.workshop.WorkshopRepository.Header;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
@@ -11,6 +12,7 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -31,6 +33,7 @@ final class WorkshopStore {
     private final InstantSource clock;
     private final Workbench workbench;
     private final Advisors advisors;
+    private final ServerPolicy policy;
     private final WorkshopInputsCache inputs;
 
     WorkshopStore(
@@ -40,7 +43,9 @@ final class WorkshopStore {
             ChangeFeed feed,
             InstantSource clock,
             Workbench workbench,
-            Advisors advisors) {
+            Advisors advisors,
+            ServerPolicy policy) {
+        this.policy = policy;
         this.advisors = advisors;
         this.workbench = workbench;
         this.workshops = new WorkshopRepository(sql);
@@ -91,12 +96,19 @@ final class WorkshopStore {
 
     /// Returns the inputs at the given revision or a later one.
     WorkshopInputs inputs(Header workshop) {
-        return inputs.get(workshop, today(), limits());
+        return inputs.get(workshop, today(), limits(), standard(workshop));
     }
 
     /// Returns the inputs of a workshop that the caller has locked. Uncommitted data stays out of the cache.
     WorkshopInputs lockedInputs(WorkshopId id) {
-        return answers.find(id).orElseThrow().resolve(today(), limits());
+        return answers.find(id)
+                .orElseThrow()
+                .resolve(today(), limits(), standard(workshops.find(id).orElseThrow()));
+    }
+
+    /// Goes by the facilitator, so that everyone in a workshop sees the same designs.
+    private Optional<StandardPolicy> standard(Header workshop) {
+        return policy.find().filter(_ -> !policy.isSuspendedFor(workshop.owner()));
     }
 
     private ProductLimits limits() {

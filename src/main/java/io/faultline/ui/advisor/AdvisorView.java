@@ -91,7 +91,7 @@ public class AdvisorView extends FlowFrame implements BeforeEnterObserver, After
         var notices = new Div();
         banners.addTo(notices);
         var link = new LinkFlowState(
-                services, asked, query.getSingleParameter(Asking.FAILURE).orElse(""));
+                services, asked, query.getSingleParameter(Asking.FAILURE).orElse(""), services.isForLab(query));
         link.readWhatIf(query);
         open(link);
         notices.addComponentAsFirst(link.notices());

@@ -1,5 +1,7 @@
 package io.faultline.ui.manual;
 
+import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.ui.rules.RuleLinks;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -10,8 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
 
 /// Everything that `/help` serves: the index, the pages that it lists, their subpages (`cmdlets/` for `cmdlets.md`),
@@ -19,6 +24,7 @@ import org.jsoup.parser.Parser;
 final class Manual {
     static final String HOME = "/help";
 
+    private static final Pattern RULE_ID = Pattern.compile("\\b[A-Z]{2,3}-\\d{3}\\b");
     private static final int PNG_WIDTH_OFFSET = 16;
     private static final int PNG_HEIGHT_OFFSET = 20;
 
@@ -45,6 +51,7 @@ final class Manual {
         bodies.forEach((source, body) -> {
             body.select("a[href]").forEach(link -> rewriteLink(link, source, bodies.keySet()));
             body.select("img").forEach(image -> rewriteImage(image, source));
+            body.select("p, li, td").forEach(block -> block.textNodes().forEach(Manual::linkRules));
             String address = ManualFiles.pageAddress(source);
             pages.put(address, ManualPage.of(address, body));
         });
@@ -100,6 +107,18 @@ final class Manual {
             link.attr("href", ManualFiles.fileAddress(target)).attr("download", true);
         } else {
             link.unwrap();
+        }
+    }
+
+    private static void linkRules(TextNode text) {
+        for (MatchResult id :
+                RULE_ID.matcher(text.getWholeText()).results().toList().reversed()) {
+            if (RuleLibrary.shipped().find(id.group()).isPresent()) {
+                if (id.end() < text.getWholeText().length()) {
+                    text.splitText(id.end());
+                }
+                text.splitText(id.start()).wrap("<a href='" + RuleLinks.address(id.group()) + "'></a>");
+            }
         }
     }
 

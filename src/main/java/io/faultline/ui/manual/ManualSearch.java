@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Finds sections of the manual, glossary terms and labs. It ranks them by BM25, and prefers a match in the heading,
+/// Finds sections of the manual, glossary terms, labs and rules. It ranks them by BM25, and prefers a match in the
+/// heading,
 /// words that share a paragraph, and the exact phrase. No word of a query is required.
 final class ManualSearch {
     private static final int MIN_PREFIX = 3;

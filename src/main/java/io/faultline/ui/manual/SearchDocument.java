@@ -1,8 +1,11 @@
 package io.faultline.ui.manual;
 
+import io.faultline.advisor.RuleCard;
+import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.lab.Lab;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.ui.glossary.Glossary;
+import io.faultline.ui.rules.RuleLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -31,6 +34,7 @@ record SearchDocument(
         LAB,
         CMDLET,
         AUTHORING,
+        RULE,
         UPGRADE_NOTES
     }
 
@@ -47,6 +51,7 @@ record SearchDocument(
         Glossary.SHIPPED.terms().forEach(term -> documents.add(of(term)));
         LabLibrary labs = LabLibrary.shipped();
         labs.offered().forEach(id -> documents.add(of(labs.lab(id))));
+        RuleLibrary.shipped().cards().forEach(card -> documents.add(of(card)));
         return documents;
     }
 
@@ -70,6 +75,17 @@ record SearchDocument(
                 "Glossary",
                 "",
                 List.of(term.definition()));
+    }
+
+    private static SearchDocument of(RuleCard card) {
+        return new SearchDocument(
+                Kind.RULE,
+                RuleLinks.address(card.id()),
+                "Rule catalog › " + card.id(),
+                List.of(card.title(), card.id()),
+                "Rule",
+                "",
+                List.of(card.synopsis()));
     }
 
     /// Takes only the title and the summary, which the catalog also shows while an exam withholds the lab.

@@ -13,6 +13,7 @@ record SearchQuery(String text, List<String> terms) {
     private static final Pattern AUTHORING = Pattern.compile(
             "(?i)\\b(?:author(?:s|ing)?|yaml|keys?|lint|blueprints?|rules?"
                     + "|(?:writ|creat|add|mak|own|custom)\\w* .*(?:lab|incident|cause|symptom|question|hint|check|step)s?)\\b");
+    private static final Pattern RULE = Pattern.compile("(?i)\\brule (?:for|about|on)\\b|\\b\\w{2,3}-\\d{3}\\b");
     private static final Pattern UPGRADE = Pattern.compile(
             "(?i)\\b(?:upgrad\\w+|release notes|version|change(?:s|d|log)|(?:is|s) new|\\d+\\.\\d+)\\b");
     private static final Pattern SYMPTOM =
@@ -51,6 +52,7 @@ record SearchQuery(String text, List<String> terms) {
             case DEFINITION -> named || asksForDefinition();
             case CMDLET -> named && text.contains("-");
             case AUTHORING -> AUTHORING.matcher(text).find();
+            case RULE -> named || RULE.matcher(text).find();
             case UPGRADE_NOTES -> UPGRADE.matcher(text).find();
         };
         return requested ? 1 : UNREQUESTED_FACTOR;

@@ -28,6 +28,7 @@ import io.faultline.planning.report.ReportSection;
 import io.faultline.planning.result.diagram.DiagramLayer;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.VerdictBadge;
+import io.faultline.ui.rules.RuleLinks;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,8 +40,8 @@ import java.util.stream.Stream;
 public final class ReportArticle extends Article {
 
     /// No line ends within the ID of a rule, an RPO or an RTO.
-    private static final Pattern UNBROKEN =
-            Pattern.compile("\\([A-Z0-9]{2,3}-\\d{3}\\)|R[PT]O(?: about)?(?: [\\d.]+ (?:d|h|min|s|ms)\\b){1,4}");
+    private static final Pattern UNBROKEN = Pattern.compile(
+            "\\((?<rule>[A-Z0-9]{2,3}-\\d{3})\\)|R[PT]O(?: about)?(?: [\\d.]+ (?:d|h|min|s|ms)\\b){1,4}");
 
     private static final int FEW_BULLETS = 6;
     private static final int HALF_A_LINE = 70;
@@ -252,7 +253,9 @@ public final class ReportArticle extends Article {
         while (unbroken.find()) {
             text.add(
                     new Text(words.substring(from, unbroken.start())),
-                    Pieces.span(unbroken.group().startsWith("(") ? "rule-id" : "figure", unbroken.group()));
+                    unbroken.group("rule") == null
+                            ? Pieces.span("figure", unbroken.group())
+                            : Pieces.in(RuleLinks.inText(unbroken.group(), unbroken.group("rule")), "rule-id"));
             from = unbroken.end();
         }
         text.add(new Text(words.substring(from)));

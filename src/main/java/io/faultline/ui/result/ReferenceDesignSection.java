@@ -14,6 +14,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Scenario;
 import io.faultline.fabric.state.FabricState;
+import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.shell.Later;
@@ -65,8 +66,10 @@ final class ReferenceDesignSection extends Section {
     private void offerAdvisor(String file) {
         try {
             String link = ScenarioLink.of(Scenario.of("scenario.yaml", file));
-            add(new Paragraph(
-                    new Anchor("/advisor?s=" + link, "Open this customer in the Advisor", AnchorTarget.BLANK)));
+            add(new Paragraph(new Anchor(
+                    "/advisor?s=" + link + Asking.labParameter(true),
+                    "Open this customer in the Advisor",
+                    AnchorTarget.BLANK)));
         } catch (ProblemException invalid) {
             add(new Paragraph("The Advisor cannot open this customer. "
                     + invalid.problems().getFirst().message()));

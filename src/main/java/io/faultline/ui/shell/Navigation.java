@@ -47,7 +47,7 @@ final class Navigation extends Nav {
 
     /// Returns the links that are not in the top bar.
     ///
-    /// @param withReferences false while an exam closes the simulation notes, the glossary and the what-if pages
+    /// @param withReferences false while an exam closes the references and the what-if pages
     static List<Component> menuItems(Visitor visitor, boolean withReferences) {
         List<Place> more = new ArrayList<>();
         if (visitor.isIn() && !visitor.teaches() && !visitor.isGuest() && !visitor.isLocalProfile()) {
@@ -58,6 +58,7 @@ final class Navigation extends Nav {
         }
         if (withReferences) {
             more.add(Place.of("advisor/cpu", "What-if questions"));
+            more.add(Place.of("rules", "Rule catalog"));
             more.add(Place.of("ledger", "Simulation notes"));
             more.add(Place.of("glossary", "Glossary"));
         }

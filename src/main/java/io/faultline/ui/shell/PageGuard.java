@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /// Closes the pages that an exam withholds: the advisor with its what-if pages, the workshops, the environments, the
-/// simulation notes and the glossary, and any page that was already open when the restriction began.
+/// simulation notes, the glossary and the rule catalog, and any page that was already open when the restriction began.
 @SpringComponent
 public final class PageGuard implements VaadinServiceInitListener {
 
@@ -25,7 +25,7 @@ public final class PageGuard implements VaadinServiceInitListener {
     private static final List<String> ADVISOR_PACKAGES =
             List.of("io.faultline.ui.advisor", "io.faultline.ui.whatif", "io.faultline.ui.workshop");
     private static final List<String> REFERENCE_PACKAGES =
-            List.of("io.faultline.ui.ledger", "io.faultline.ui.glossary");
+            List.of("io.faultline.ui.ledger", "io.faultline.ui.glossary", "io.faultline.ui.rules");
     private static final String ENVIRONMENTS_PACKAGE = "io.faultline.ui.builder";
 
     private final transient Workbench workbench;

@@ -3,7 +3,6 @@ package io.faultline.ui.situation;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
@@ -15,8 +14,10 @@ import io.faultline.advisor.Option;
 import io.faultline.advisor.Prerequisite;
 import io.faultline.advisor.Told;
 import io.faultline.lab.Situation;
+import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.fabric.Glyph;
 import io.faultline.ui.fabric.view.Mark;
+import io.faultline.ui.rules.RuleLinks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -110,10 +111,7 @@ public final class RulesSay extends Section {
                 list.add(new ListItem(line.text()));
                 continue;
             }
-            Anchor rule = new Anchor(line.source(), line.rule(), AnchorTarget.BLANK);
-            rule.addClassNames("rule-id", "num");
-            rule.getElement().setAttribute("rel", "noopener noreferrer");
-            rule.setAriaLabel("Rule " + line.rule() + ": open its source in a new tab");
+            Anchor rule = Pieces.in(RuleLinks.of(line.rule()), "rule-id num");
             list.add(new ListItem(new Span(line.text() + " "), rule));
         }
         return list;

@@ -1,6 +1,8 @@
 package io.faultline.workbench.library;
 
 import io.faultline.advisor.Advisor;
+import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
+import io.faultline.advisor.format.PolicyText;
 import io.faultline.advisor.library.RuleFinding;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.advisor.lint.RuleLint;
@@ -110,9 +112,11 @@ public final class FixedContent {
                 .toString();
     }
 
-    /// Returns a hash of the rules, their cards and the product limits.
-    public String rulesHash() {
-        return hash(advisor.library());
+    /// Returns a hash of the rules, their cards, the product limits and the server's policy.
+    public String rulesHash(Optional<PolicyFile> policy) {
+        String rules = hash(advisor.library());
+        return policy.map(file -> hash(Stream.of(rules, PolicyText.file(file.policy(), file.exemptions()))))
+                .orElse(rules);
     }
 
     static String hash(RuleLibrary rules) {

@@ -60,12 +60,12 @@ public record Restrictions(
                 .findFirst();
     }
 
-    /// Returns why a closed-book exam closes the simulation notes and the glossary, if so.
+    /// Returns why a closed-book exam closes the simulation notes, the glossary and the rule catalog, if so.
     public Optional<String> references() {
         return openExams.stream()
                 .filter(OpenExam::closesOtherLabs)
                 .findFirst()
-                .map(exam -> "The simulation notes and the glossary are closed " + exam.until());
+                .map(exam -> "The simulation notes, the glossary and the rule catalog are closed " + exam.until());
     }
 
     /// Returns why the person cannot see one of their attempts, if so. Open exams never close each other.

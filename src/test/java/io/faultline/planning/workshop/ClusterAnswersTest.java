@@ -71,14 +71,16 @@ class ClusterAnswersTest {
     @Test
     void theAssumptionsOfEachClusterFollowAReloadedRuleFolder(@TempDir Path folder) throws IOException {
         var advisors = new Advisors(Optional.of(folder), Runnable::run, accounts.clock);
+        var workbench = new BenchRoom(accounts, new WorkshopsTest.SeesEveryone(), LabLibrary.shipped()).workbench;
         var store = new WorkshopStore(
                 accounts.database.sql(),
                 accounts.database.transactions(),
                 services.changes,
                 ChangeFeed.NONE,
                 accounts.clock,
-                new BenchRoom(accounts, new WorkshopsTest.SeesEveryone(), LabLibrary.shipped()).workbench,
-                advisors);
+                workbench,
+                advisors,
+                new ServerPolicy(Optional.empty(), advisors, workbench));
         var header = store.workshops().find(id).orElseThrow();
         assertThat(store.inputs(header).environment().orElseThrow().assumptions())
                 .contains("Each VM is assumed to boot in 45 s.");

@@ -42,7 +42,8 @@ public final class WorkshopServicesFixture {
                 feed,
                 accounts.clock,
                 workbench,
-                advisors);
+                advisors,
+                new ServerPolicy(Optional.empty(), advisors, workbench));
         workshops = new Workshops(store, accounts.current);
         facilitation = new Facilitation(store, accounts.current, workbench, Optional.empty());
         participation = new Participation(store);

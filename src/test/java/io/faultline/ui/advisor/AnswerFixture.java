@@ -16,6 +16,7 @@ import io.faultline.planning.workshop.analysis.SimulationQueue;
 import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.Decision;
 import io.faultline.planning.workshop.link.DesignSelection;
+import io.faultline.planning.workshop.link.LinkedRecord;
 import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.record.RecordPage;
 import java.time.LocalDate;
@@ -68,7 +69,9 @@ public final class AnswerFixture {
     }
 
     RecordPage showRecord(Asking.Answered answered, Optional<Decision> decision, LocalDate today) {
-        return show(new RecordPage(open(answered.scenario()), answered, decision, today));
+        var job = open(answered.scenario());
+        return show(new RecordPage(
+                new LinkedRecord(job.analysis(), answered, decision, today, Optional.empty()), job, false));
     }
 
     private static <C extends Component> C show(C page) {

@@ -67,11 +67,12 @@ class ManualFlowTest extends AbstractBrowserlessFlow {
 
         learner.await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
         String exam = learner.path();
-        assertThat(learner.press("Menu").attributes("a", "href")).doesNotContain("/ledger", "/glossary");
-        assertThat(learner.open("/").press("Menu").attributes("a", "href")).doesNotContain("/ledger", "/glossary");
-        for (String path : List.of("/ledger?text=heartbeat", "/glossary")) {
-            assertThat(learner.open(path).text()).contains("glossary are closed until you submit the exam “Final”");
-            assertThat(learner.texts(".ledger, .glossary")).isEmpty();
+        assertThat(learner.press("Menu").attributes("a", "href")).doesNotContain("/ledger", "/glossary", "/rules");
+        assertThat(learner.open("/").press("Menu").attributes("a", "href"))
+                .doesNotContain("/ledger", "/glossary", "/rules");
+        for (String path : List.of("/ledger?text=heartbeat", "/glossary", "/rules", "/rules/DPO-005")) {
+            assertThat(learner.open(path).text()).contains("are closed until you submit the exam “Final”");
+            assertThat(learner.texts(".ledger, .glossary, .rule-catalog")).isEmpty();
         }
         learner.open(exam)
                 .await(() -> assertThat(learner.texts(".bench-map h2")).isNotEmpty());
@@ -81,7 +82,7 @@ class ManualFlowTest extends AbstractBrowserlessFlow {
         learner.press("Submit exam")
                 .await(() -> assertThat(learner.texts(".result-head")).isNotEmpty());
         assertThat(request(learner, "/cmdlets").getStatusCode()).isEqualTo(HttpStatus.OK);
-        assertThat(learner.press("Menu").attributes("a", "href")).contains("/ledger", "/glossary");
+        assertThat(learner.press("Menu").attributes("a", "href")).contains("/ledger", "/glossary", "/rules");
         assertThat(learner.open("/glossary").texts(".glossary")).isNotEmpty();
     }
 

@@ -40,6 +40,13 @@ class ManualSearchTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"DPO-005, DPO-005", "what is dqu-002, DQU-002", "rule for the version that the policy allows, DPO-005"})
+    void aRuleIsFoundInTheCatalog(String query, String id) {
+        assertThat(ServedManual.search(query).select(".manual-results a").eachAttr("href"))
+                .startsWith("/rules/" + id);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "policies, policy",
         "graded, grading",

@@ -1,5 +1,6 @@
 package io.faultline.ui.manual;
 
+import io.faultline.advisor.library.RuleLibrary;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,11 @@ final class ServedManual {
 
     /// Returns whether an address is served and has the anchor, if one is given. A redirect does not count.
     static boolean resolves(String link) {
+        if (link.startsWith("/rules/")) {
+            return RuleLibrary.shipped()
+                    .find(link.substring("/rules/".length()))
+                    .isPresent();
+        }
         String[] parts = link.split("#", 2);
         return SITE.respond(parts[0], "").getStatusCode().is2xxSuccessful()
                 && (parts.length == 1

@@ -54,7 +54,7 @@ public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
 
     /// Returns whether the policy, or a custom rule, sets any limit.
     public boolean hasLimits(WorkshopInputs inputs) {
-        return ComplianceBuilder.hasLimits(inputs.given().policy(), new Assessor(advisor));
+        return ComplianceBuilder.hasLimits(inputs.governed().policy(), new Assessor(advisor));
     }
 
     /// Compares the selected cluster of an inventory with the policy. It has no rows if the inventory is invalid.

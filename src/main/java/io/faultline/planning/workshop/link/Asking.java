@@ -26,6 +26,8 @@ public sealed interface Asking {
     String STEP = "step";
     String FAILURE = "f";
     String WHAT_IF = "w";
+    /// Marks a scenario from a lab or an assignment, to which the server's policy does not apply.
+    String LAB = "lab";
 
     record Start() implements Asking {}
 
@@ -90,6 +92,11 @@ public sealed interface Asking {
                 + asked.shared().map(seal -> "&" + SEAL + "=" + seal.text()).orElse("")
                 + parameter(AIM, asked.design())
                 + parameter(KEY, asked.key().map(DesignKey::text));
+    }
+
+    /// Returns what a query needs at its end to be marked as [#LAB], or not.
+    static String labParameter(boolean forLab) {
+        return forLab ? "&" + LAB + "=1" : "";
     }
 
     static String parameter(String name, Optional<String> value) {

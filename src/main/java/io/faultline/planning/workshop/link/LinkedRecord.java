@@ -1,5 +1,6 @@
 package io.faultline.planning.workshop.link;
 
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.EarlierDesignReport;
 import io.faultline.planning.report.Report;
@@ -17,18 +18,26 @@ public final class LinkedRecord {
     private final DesignSelection selection;
     private final Asking.Answered asked;
     private final LocalDate today;
+    private final Optional<StandardPolicy> standard;
     private final boolean designFound;
     private Decision decision;
     private boolean reopened;
 
     /// Opens a record, or starts one if `recorded` is empty.
+    ///
+    /// @param standard the server's policy, under which an update would be made
     public LinkedRecord(
-            ScenarioAnalysis analysis, Asking.Answered asked, Optional<Decision> recorded, LocalDate today) {
+            ScenarioAnalysis analysis,
+            Asking.Answered asked,
+            Optional<Decision> recorded,
+            LocalDate today,
+            Optional<StandardPolicy> standard) {
+        this.standard = standard;
         this.asked = asked;
         this.today = today;
         Optional<Integer> found = DesignSelection.find(analysis, asked, recorded.orElse(Decision.NONE));
-        selection =
-                new DesignSelection(analysis, found.orElse(0), asked.scenario().assessmentDate());
+        selection = new DesignSelection(
+                analysis, found.orElse(0), asked.scenario().assessmentDate().filter(_ -> standard.isEmpty()));
         designFound = found.isPresent();
         reopened = recorded.isPresent();
         decision = recorded.orElseGet(() -> Decision.of(selection.design(), today));
@@ -78,14 +87,19 @@ public final class LinkedRecord {
                 .with(selection.proof().map(DesignProof::evidence).orElse(List.of()));
     }
 
-    /// Describes the rules that have changed and the exceptions that have expired since it was recorded.
+    /// Describes the rules and the policy that have changed, and the exceptions that have expired since it was
+    /// recorded.
     public List<String> ruleChanges() {
         Seal now = Seal.of(selection.advice());
         List<String> known = selection.scenario().warnings();
         Stream<String> expired =
                 selection.withGivenDate(selection.scenario()).withDefaultDate(today).warnings().stream()
                         .filter(warning -> !known.contains(warning));
-        return Stream.concat(asked.shared().orElse(now).changes(now).stream(), expired)
+        Stream<String> stricter = standard.stream()
+                .filter(policy -> !policy.isPartOf(selection.scenario()))
+                .map(_ -> "This server's policy is stricter than the recorded one. Updating the record applies it.");
+        return Stream.of(asked.shared().orElse(now).changes(now).stream(), expired, stricter)
+                .flatMap(changes -> changes)
                 .toList();
     }
 
@@ -93,6 +107,11 @@ public final class LinkedRecord {
         return hasEarlierDesign()
                 ? EarlierDesignReport.write(title(), selection.scenario(), decision.verdicts(), decision.notes())
                 : selection.report(decision.notes());
+    }
+
+    /// Returns the query that continues in the Advisor, with the scenario as it was given.
+    public String advisorQuery() {
+        return Asking.query(asked.scenario(), selection, Seal.of(selection.advice()));
     }
 
     /// Returns the part of the link that names the scenario and the design.

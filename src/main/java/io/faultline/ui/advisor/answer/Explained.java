@@ -2,7 +2,6 @@ package io.faultline.ui.advisor.answer;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.dialog.Dialog;
-import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.OrderedList;
@@ -14,6 +13,7 @@ import io.faultline.planning.report.text.AdviceText;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.Rating;
+import io.faultline.ui.rules.RuleDetails;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import java.util.Locale;
@@ -83,24 +83,8 @@ public final class Explained {
         text.addClassName("text");
         var inputs = Pieces.in(Controls.list(line.inputs()), "inputs");
         var said = Pieces.div("one", text, Pieces.div("fired", Pieces.span("lead", "Inputs"), inputs));
-        library.card(line.rule()).ifPresent(card -> said.add(card(card)));
+        library.card(line.rule()).ifPresent(card -> said.add(RuleDetails.card(card)));
         return said;
-    }
-
-    /// Returns the card of a rule.
-    public static Component card(RuleCard card) {
-        return Pieces.div(
-                "rule-card",
-                Pieces.div("head", Pieces.span("num", card.id()), Pieces.span("dim", card.title())),
-                part("Summary", card.synopsis()),
-                part("Reason", card.why()),
-                part("Resolution", card.recommendation()),
-                part("Example", card.example()),
-                Pieces.div("block", new H3("Source"), Pieces.source(card.source())));
-    }
-
-    private static Component part(String heading, String text) {
-        return Pieces.div("block", new H3(heading), Pieces.prose(text));
     }
 
     /// Opens a trace, which closes if one of its rules is disabled.

@@ -22,7 +22,6 @@ import io.faultline.ui.report.PrintButton;
 import io.faultline.ui.report.ReportArticle;
 import io.faultline.ui.report.SaveMarkdown;
 import io.faultline.ui.report.SaveWorkbook;
-import java.time.LocalDate;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,6 +30,7 @@ import java.util.function.Consumer;
 public final class RecordPage extends Div {
 
     private final LinkedRecord record;
+    private final String labParameter;
     private final SaveWorkbook bill;
     private final SimulationStatus simulation;
 
@@ -45,9 +45,10 @@ public final class RecordPage extends Div {
     private int proofsShown = -1;
     private boolean thresholdsShown;
 
-    /// @param said nothing where the record is to be written
-    public RecordPage(ScenarioAnalyses.Job job, Asking.Answered asked, Optional<Decision> said, LocalDate today) {
-        record = new LinkedRecord(job.analysis(), asked, said, today);
+    /// @param forLab whether its links keep the server's policy away
+    public RecordPage(LinkedRecord record, ScenarioAnalyses.Job job, boolean forLab) {
+        this.record = record;
+        labParameter = Asking.labParameter(forLab);
         DesignSelection selection = record.selection();
         if (!record.isDesignFound() && !record.hasEarlierDesign()) {
             beside.add(new EarlierDesignNotice());
@@ -62,7 +63,8 @@ public final class RecordPage extends Div {
         simulation = new SimulationStatus(job, new CardFocus(record.selection().index(), ""), this::progressed);
         addClassName("record");
         var back = new Anchor(
-                "/" + AdvisorView.ROUTE + "?" + Asking.query(selection) + "&step=decision", "‹ Back to the decision");
+                "/" + AdvisorView.ROUTE + "?" + record.advisorQuery() + labParameter + "&step=decision",
+                "‹ Back to the decision");
         back.addClassName("back");
         beside.add(
                 back,
@@ -143,9 +145,14 @@ public final class RecordPage extends Div {
         show();
     }
 
+    /// Returns the address that brings the record back, without the leading slash.
+    public String address() {
+        return RecordView.address(record.query() + labParameter, record.decision());
+    }
+
     private void show() {
         var report = record.report();
-        var address = RecordView.address(record.query(), record.decision());
+        var address = address();
         bill.getStyle().set("display", record.hasEarlierDesign() ? "none" : null);
         simulation.setVisible(!record.hasEarlierDesign());
         save.set(report, origin.isEmpty() ? "" : origin + address);

@@ -9,6 +9,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.course.Assignments;
 import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.Decision;
+import io.faultline.planning.workshop.link.LinkedRecord;
 import io.faultline.ui.advisor.AdvisorView;
 import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.exam.ScenarioExamBanners;
@@ -35,6 +36,7 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
     private final ScenarioExamBanners banners;
     private final CalculationStatus assessment = new CalculationStatus("assessment");
     private String title = "Decision";
+    private boolean forLab;
 
     RecordView(WorkshopServices services, Assignments assignments, ScenarioExamBanners banners) {
         this.services = services;
@@ -54,6 +56,7 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
         var query = event.getLocation().getQueryParameters();
         if (Asking.of(query.getParameters()) instanceof Asking.Answered asked) {
             Optional<Decision> decision = query.getSingleParameter(SAID).flatMap(Decision::read);
+            forLab = services.isForLab(query);
             show(asked, decision, false);
         } else {
             event.forwardTo(AdvisorView.ROUTE, query);
@@ -63,7 +66,11 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
     /// @param update whether to record today's result; otherwise the scenario is assessed as of the recorded date
     private void show(Asking.Answered asked, Optional<Decision> decision, boolean update) {
         var today = LocalTimes.ofBrowser().local(services.clock().instant()).toLocalDate();
-        var scenario = asked.scenario()
+        var standard = services.policy().find().filter(_ -> !forLab);
+        // A link that has a decision also has the policy that it was made under.
+        var scenario = standard.filter(_ -> update || decision.isEmpty())
+                .map(policy -> policy.applyTo(asked.scenario()).forCluster(""))
+                .orElseGet(asked::scenario)
                 .withDefaultDate(update ? today : decision.flatMap(Decision::on).orElse(today));
         var advisor = services.advisors().current();
         var shown = new AtomicReference<RecordPage>();
@@ -79,7 +86,7 @@ public class RecordView extends Div implements BeforeEnterObserver, HasDynamicTi
         banners.addTo(this);
         add(assessment);
         assessment.startAndWaitBriefly(progress -> services.analyses().open(advisor, scenario, progress), job -> {
-            var page = new RecordPage(job, asked, decision, today);
+            var page = new RecordPage(new LinkedRecord(job.analysis(), asked, decision, today, standard), job, forLab);
             shown.set(page);
             page.setUpdateHandler(edited -> show(asked, Optional.of(edited), true));
             handIn.ifPresent(page::beside);

@@ -53,7 +53,8 @@ final class RecordLink {
                         .toList());
         String design = query.including(Asking.AIM, Asking.KEY).getQueryString();
         return new Anchor(
-                "/advisor?s=" + ScenarioLink.of(unnamed) + (design.isEmpty() ? "" : "&" + design),
+                "/advisor?s=" + ScenarioLink.of(unnamed) + (design.isEmpty() ? "" : "&" + design)
+                        + Asking.labParameter(true),
                 "Open in the advisor",
                 AnchorTarget.BLANK);
     }

@@ -8,6 +8,7 @@ import io.faultline.lab.Lab;
 import io.faultline.lab.Situation;
 import io.faultline.lab.Step;
 import io.faultline.lab.reader.DecisionLab;
+import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.lab.pane.Glance;
 import io.faultline.ui.lab.pane.Pane;
@@ -69,7 +70,9 @@ public final class SituationPane extends Div implements Pane {
 
     private static Anchor advisor(Situation about) {
         var ask = new Anchor(
-                "/advisor?s=" + ScenarioLink.of(about.scenario()), "Open in the advisor", AnchorTarget.BLANK);
+                "/advisor?s=" + ScenarioLink.of(about.scenario()) + Asking.labParameter(true),
+                "Open in the advisor",
+                AnchorTarget.BLANK);
         ask.addClassNames("btn", "primary", "ask-advisor");
         return ask;
     }

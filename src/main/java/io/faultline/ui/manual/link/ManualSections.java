@@ -32,6 +32,7 @@ public final class ManualSections {
             topic("environments", "/environments"),
             topic("environments#items", "/environments/*"),
             topic("advisor", "/advisor"),
+            topic("policies#rule-catalog", "/rules", "/rules/*"),
             topic("what-if", "/advisor/cpu", "/advisor/quorum", "/advisor/recovery"),
             topic("workshops#decision-record", "/advisor/record", "/workshops/*/record/*"),
             topic("workshops", "/workshops/**"),

@@ -71,7 +71,9 @@ public abstract class FlowFrame extends Div implements HasHead {
         addMenuItems(state);
         Div footer = Pieces.div("flow-footer", footerStart, progress, footerEnd);
         var applied = new AppliedChangesNotice(state);
-        add(lost, applied, whatIf, body, footer);
+        Div suspended = Pieces.div("since", new Span("This server's policy does not apply to labs and assignments."));
+        state.observe(progress, () -> suspended.setVisible(state.isStandardSuspended()));
+        add(suspended, lost, applied, whatIf, body, footer);
         state.observe(applied, () -> state.whatIf().map(WhatIfSelection::topic), topic -> {
             if (whatIf.getComponentCount() > 0 || topic.isPresent()) {
                 getUI().ifPresent(FlowFrame::closeDialogs);

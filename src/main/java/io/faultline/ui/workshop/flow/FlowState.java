@@ -47,6 +47,11 @@ public interface FlowState {
 
     boolean canEdit();
 
+    /// Returns whether the server has a policy that does not apply here, because of a lab or an assignment.
+    default boolean isStandardSuspended() {
+        return inputs().standard().isEmpty() && services().policy().find().isPresent();
+    }
+
     /// Returns the name of the workshop or the scenario; a scenario may have none.
     default String name() {
         return workshop().map(Workshop::title).orElse(inputs().given().name());
@@ -75,7 +80,7 @@ public interface FlowState {
         return designs()
                 .flatMap(WorkshopDesigns::job)
                 .map(job -> new DesignSelection(
-                        job.analysis(), selectedIndex(), inputs().given().assessmentDate()));
+                        job.analysis(), selectedIndex(), inputs().governed().assessmentDate()));
     }
 
     /// Selects a design. A participant's selection is their own, and lasts until the facilitator's changes.

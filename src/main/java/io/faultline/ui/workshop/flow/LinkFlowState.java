@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.workshop.WhatIfSelection;
 import io.faultline.planning.workshop.WorkshopInputs;
 import io.faultline.planning.workshop.WorkshopRefusedException;
@@ -48,18 +49,25 @@ public final class LinkFlowState extends AbstractFlowState {
     private WorkshopInputs inputs;
     private WorkshopSelection selected;
     private boolean edited;
+    private boolean forLab;
 
-    public LinkFlowState(WorkshopServices services, Asking.Answered opened, String failure) {
+    public LinkFlowState(WorkshopServices services, Asking.Answered opened, String failure, boolean forLab) {
+        this.forLab = forLab;
         super(services);
         this.opened = opened;
         inputs = WorkshopInputs.of(
                 1,
                 opened.scenario(),
-                LocalTimes.ofBrowser().local(services.clock().instant()).toLocalDate());
+                LocalTimes.ofBrowser().local(services.clock().instant()).toLocalDate(),
+                standard());
         selected = new WorkshopSelection(
                 opened.key().map(DesignKey::text).orElse(""),
                 failure.length() > WorkshopSelection.LONGEST_FAILURE ? "" : failure,
                 Optional.empty());
+    }
+
+    private Optional<StandardPolicy> standard() {
+        return services().policy().find().filter(_ -> !forLab);
     }
 
     /// Returns whether this state wrote an address. Going back to such a step keeps the edits made since.
@@ -108,7 +116,9 @@ public final class LinkFlowState extends AbstractFlowState {
         }
         if (!after.equals(before)) {
             boolean onlyPrices = after.withPrices(before.prices()).equals(before);
-            inputs = WorkshopInputs.of(inputs.revision() + (onlyPrices ? 0 : 1), after, inputs.today());
+            // The visitor may have started an assignment in another tab.
+            forLab = forLab || services().isForLab(QueryParameters.empty());
+            inputs = WorkshopInputs.of(inputs.revision() + (onlyPrices ? 0 : 1), after, inputs.today(), standard());
             save();
         }
         return Optional.empty();
@@ -164,6 +174,10 @@ public final class LinkFlowState extends AbstractFlowState {
 
     @Override
     public String linkQuery() {
+        return scenarioQuery() + Asking.labParameter(forLab);
+    }
+
+    private String scenarioQuery() {
         if (!isOutdated() && selection().isPresent()) {
             DesignSelection current = selection().orElseThrow();
             return Asking.query(inputs.given(), current, Seal.of(current.advice()));

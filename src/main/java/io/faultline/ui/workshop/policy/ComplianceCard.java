@@ -39,7 +39,7 @@ public final class ComplianceCard extends FlowCard {
 
     public void show(PolicyCompliance compliance) {
         setVisible(!compliance.rows().isEmpty());
-        String name = state.inputs().given().policy().name();
+        String name = state.inputs().governed().policy().name();
         summary.setText((name.isEmpty() ? "" : name + ": ") + compliance.summary());
         String cluster = state.inputs().cluster();
         grid.show(new ComplianceTable(

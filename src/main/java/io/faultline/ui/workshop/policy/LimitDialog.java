@@ -1,17 +1,16 @@
 package io.faultline.ui.workshop.policy;
 
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Pre;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
-import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.rules.RuleDetails;
 import io.faultline.ui.workshop.Controls;
+import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.summary.ExemptionDialog;
@@ -37,7 +36,7 @@ public final class LimitDialog extends FlowDialog {
             add(Controls.hint("The exception is listed under Edit policy."));
         }
         RuleLibrary library = state.services().calculator().advisor().library();
-        library.find(row.rule()).ifPresent(rule -> addRule(rule, library));
+        library.find(row.rule()).ifPresent(rule -> addRule(rule, library, state.services()));
         if (row.needsAttention() && state.canEdit()) {
             getFooter().addComponentAsFirst(Controls.button("Accept the deviation…", "", () -> {
                 close();
@@ -51,16 +50,12 @@ public final class LimitDialog extends FlowDialog {
         new LimitDialog(state, row, cluster).open();
     }
 
-    /// The source of a custom rule may be confidential.
-    private void addRule(RuleFile rule, RuleLibrary library) {
-        add(Explained.card(rule.card()));
-        if (!library.customRules().containsKey(rule.id())) {
-            String withoutImports = rule.rule().substring(rule.rule().indexOf("\nrule ") + 1);
-            add(source("Drools source", withoutImports), source("Test cases", rule.suite()));
+    private void addRule(RuleFile rule, RuleLibrary library, WorkshopServices services) {
+        add(RuleDetails.card(rule.card()));
+        // A closed-book exam may leave the advisor open, but not the catalog.
+        if (!services.visitor().isIn()
+                || services.workbench().restrictions().references().isEmpty()) {
+            add(RuleDetails.source(rule, library, services.visitor(), false));
         }
-    }
-
-    private static NativeDetails source(String title, String text) {
-        return new NativeDetails(title, Pieces.in(new Pre(text), "rule-source"));
     }
 }

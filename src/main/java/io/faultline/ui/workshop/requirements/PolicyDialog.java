@@ -18,6 +18,7 @@ import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
+import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.workshop.edit.PolicyProperties;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
@@ -34,6 +35,7 @@ import io.faultline.ui.advisor.form.SaveScenarioLink;
 import io.faultline.ui.course.Question;
 import io.faultline.ui.field.DateField;
 import io.faultline.ui.field.FileButton;
+import io.faultline.ui.rules.RuleLinks;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
@@ -64,6 +66,7 @@ public final class PolicyDialog {
     void show() {
         DateField date = binder.date("Assessment date", PolicyProperties.ASSESSMENT_DATE);
         date.setPlaceholder("Today");
+        date.setVisible(state.inputs().standard().isEmpty());
         Div fields = Pieces.div(
                 "field-grid",
                 limit(
@@ -138,7 +141,7 @@ public final class PolicyDialog {
         });
         new FlowDialog(
                         "Policy",
-                        new Div(heading, messages, exceptions),
+                        new Div(serverPolicy(), heading, messages, exceptions),
                         fields,
                         new H3("Required protection"),
                         situations(),
@@ -146,6 +149,19 @@ public final class PolicyDialog {
                         types)
                 .wide()
                 .open();
+    }
+
+    private Div serverPolicy() {
+        Div notice = Pieces.div("server-policy");
+        state.inputs()
+                .standard()
+                .map(StandardPolicy::policy)
+                .ifPresent(policy -> notice.add(
+                        new H3("This server's policy" + (policy.name().isEmpty() ? "" : ": " + policy.name())),
+                        Controls.list(policy.describe()),
+                        Controls.hint("It applies to every scenario. The fields below can only tighten it.")));
+        notice.setVisible(notice.getComponentCount() > 0);
+        return notice;
     }
 
     private Div files() {
@@ -225,10 +241,13 @@ public final class PolicyDialog {
         String subject = exception.rule() + (exception.cluster().isEmpty() ? "" : " on " + exception.cluster());
         remove.setAriaLabel("Remove the exception for " + subject);
         remove.setVisible(state.canEdit());
-        String text = "Exception for " + subject
+        String text = (state.inputs().enforcesStandard(exception.rule())
+                        ? "Ignored under the server's policy: exception for "
+                        : "Exception for ")
+                + subject
                 + exception.expires().map(date -> ", valid through " + date).orElse("")
                 + (exception.reason().isEmpty() ? "" : ": " + exception.reason());
-        exceptions.add(new SettingRow(Pieces.span("grow", text), status, remove));
+        exceptions.add(new SettingRow(Pieces.in(RuleLinks.inText(text, exception.rule()), "grow"), status, remove));
     }
 
     private <T> TextField limit(

@@ -115,7 +115,7 @@ public final class RequirementsStep extends StepPane {
         // Once shown, the fields stay, also while the user clears the last of them.
         environment.setVisible(environment.isVisible()
                 || ScenarioAnswer.describesHardware(state.inputs().scenario())
-                || !given.policy().describe().isEmpty()
+                || !state.inputs().governed().policy().describe().isEmpty()
                 || !given.exemptions().isEmpty()
                 || given.have().has(GROWTH_PERCENT));
         groups.setText(
@@ -131,7 +131,8 @@ public final class RequirementsStep extends StepPane {
                 .isPresent();
         growth.setText(SettingsText.growth(assessed.have(), summed));
         growth.setVisible(!growth.getText().isEmpty());
-        policy.setText(SettingsText.policy(given));
+        policy.setText(SettingsText.policy(
+                state.inputs().governed().forCluster(state.inputs().cluster())));
 
         capacity.removeAll();
         if (assessed.wanted().isEmpty()) {

@@ -3,7 +3,6 @@ package io.faultline.ui.workshop.summary;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Advice;
 import io.faultline.advisor.RuleCard;
@@ -19,6 +18,7 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.ui.advisor.answer.CitedList;
 import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.rules.RuleLinks;
 import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
@@ -39,7 +39,7 @@ final class AppliedRuleList extends Div {
                     .filter(rule -> rule.rule().equals(exemption.rule()))
                     .findFirst()
                     .map(rule -> disabledRule(state, rule, text))
-                    .orElseGet(() -> new ListItem(text)));
+                    .orElseGet(() -> new ListItem(RuleLinks.inText(text, exemption.rule()))));
         }
         advice.replacements().forEach(replacement -> exceptions.add(new ListItem(replacement.text())));
         RuleLibrary library = state.designs().orElseThrow().library();
@@ -78,6 +78,7 @@ final class AppliedRuleList extends Div {
                 () -> ExemptionDialog.enable(state, rule.rule()).ifPresent(error::fail));
         enable.setAriaLabel("Enable rule " + rule.rule());
         enable.setVisible(state.canEdit());
-        return new ListItem(new Div(new Span(text), Controls.hint(AdviceText.disabled(rule)), error), enable);
+        return new ListItem(
+                new Div(RuleLinks.inText(text, rule.rule()), Controls.hint(AdviceText.disabled(rule)), error), enable);
     }
 }

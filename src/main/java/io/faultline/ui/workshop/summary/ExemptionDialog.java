@@ -1,8 +1,11 @@
 package io.faultline.ui.workshop.summary;
 
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Pre;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.RuleExemption;
+import io.faultline.advisor.format.ExemptionText;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.field.DateField;
@@ -36,7 +39,7 @@ public final class ExemptionDialog extends FlowDialog {
         super(title);
         setWidth("28rem");
         LocalDate assessed =
-                state.inputs().given().assessmentDate().orElse(state.inputs().today());
+                state.inputs().governed().assessmentDate().orElse(state.inputs().today());
         var reason = new TextField(deviation ? "Reason" : "Reason (optional)");
         reason.setId("exception-reason");
         reason.setMaxLength(LONGEST_REASON);
@@ -47,9 +50,15 @@ public final class ExemptionDialog extends FlowDialog {
         expires.setHelperText("The rule applies again after this day.");
         var error = new ActionStatus();
         Div fields = Pieces.div("exemption-fields", reason, expires);
-        add(fields, error);
-
-        var confirm = Controls.button(deviation ? "Accept" : "Disable rule", "primary", () -> {
+        boolean inFile = rules.stream().anyMatch(state.inputs()::enforcesStandard);
+        if (inFile) {
+            add(new Paragraph("This is part of the server's policy, so the exception belongs in its file."));
+        }
+        var entry = new Div();
+        entry.getElement().setAttribute("role", "status");
+        add(fields, error, entry);
+        String verb = deviation ? "Accept" : "Disable rule";
+        var confirm = Controls.button(inFile ? "Show the entry" : verb, "primary", () -> {
             if (FormField.faults(expires).isPresent()) {
                 return;
             }
@@ -68,7 +77,15 @@ public final class ExemptionDialog extends FlowDialog {
             List<RuleExemption> added = rules.stream()
                     .map(rule -> new RuleExemption(rule, reason.getValue(), expires.getOptionalValue(), cluster))
                     .toList();
-            state.edit(scenario -> scenario.withAddedExemptions(added)).ifPresentOrElse(error::fail, this::close);
+            if (inFile) {
+                entry.removeAll();
+                entry.add(
+                        new Paragraph("Ask the administrator to add this under off: in the policy file, and to restart"
+                                + " the server."),
+                        Pieces.in(new Pre(ExemptionText.entries(added)), "rule-source"));
+            } else {
+                state.edit(scenario -> scenario.withAddedExemptions(added)).ifPresentOrElse(error::fail, this::close);
+            }
         });
         getFooter().add(confirm);
     }
@@ -76,6 +93,15 @@ public final class ExemptionDialog extends FlowDialog {
     /// Removes the exceptions that disable a rule for the selected cluster, and returns the reason if that is refused.
     public static Optional<String> enable(FlowState state, String rule) {
         String cluster = state.inputs().cluster();
+        if (state.inputs().standard().stream()
+                .map(standard -> standard.applyTo(state.inputs().scenario().withExemptions(List.of())))
+                .anyMatch(governed -> governed.forCluster(cluster)
+                        .withDefaultDate(state.inputs().today())
+                        .off()
+                        .contains(rule))) {
+            return Optional.of(
+                    "The server's policy file disables this rule. Ask the administrator to remove the entry.");
+        }
         return state.edit(scenario -> scenario.withExemptions(scenario.exemptions().stream()
                 .filter(entry -> !(entry.rule().equals(rule)
                         && (entry.cluster().isEmpty() || entry.cluster().equalsIgnoreCase(cluster))))

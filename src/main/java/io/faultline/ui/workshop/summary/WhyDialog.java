@@ -19,6 +19,7 @@ import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.workshop.WhatIfSelection;
+import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.DesignSelection;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.ui.advisor.AdvisorView;
@@ -118,7 +119,10 @@ final class WhyDialog extends FlowDialog {
             // A link holds no inventory, and it would take a workshop's answers outside its access rules.
             if (state.workshop().isEmpty() && ScenarioLink.sizeError(beyond).isEmpty()) {
                 var link = new Anchor(
-                        AdvisorView.ROUTE + "?s=" + ScenarioLink.of(beyond), "Show that case", AnchorTarget.BLANK);
+                        AdvisorView.ROUTE + "?s=" + ScenarioLink.of(beyond)
+                                + Asking.labParameter(state.isStandardSuspended()),
+                        "Show that case",
+                        AnchorTarget.BLANK);
                 link.setAriaLabel("Show that case in a new tab, beyond " + AdviceText.condition(threshold));
                 item.add(link);
             }
