@@ -74,6 +74,8 @@ class ProductLimitsTest {
             manualRecoveryVms    | 11      | DAR-003 | ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 5m, hostRtoSeconds: 1h }
             replicaPairRpo       | 6m      | DAR-003 | ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 5m, hostRtoSeconds: 1h }
             replicaPairRto       | 2h      | DAR-003 | ArchitectureOption: { replicaVms: 12, hostRpoSeconds: 5m, hostRtoSeconds: 1h }
+            replicaLongestFrequency | 8m   | DRP-006 | ReplicationSetup: { frequencySeconds: 15m }, DesignWindows: { version: 2025 }
+            replicaDefaultFrequency | 2m   | DRP-006 | ReplicationSetup: { frequencySeconds: 5m }, DesignWindows: { version: 2012 }
             replicaLogPercent    | 49      | DRP-008 | ReplicationSetup: { logPercent: 50 }
             s2dMinimumCacheDrives| 3       | DST-003 | PoolLayout: { capacityDrives: 4, cacheDrives: 2 }
             exchangeVcpusPerCore | 1       | DCU-003 | CpuCapacity: { vcpusPerCore: 2 }, DesignRequirement: { kind: exchange }
