@@ -103,7 +103,7 @@ public record ActualEnvironment(
                 List.of(),
                 ClusterStorage.NONE,
                 false,
-                ActualLayout.of(new ActualLayout.InventoryReadings(0, 0, 0, 0, writes)));
+                ActualLayout.of(new ActualLayout.InventoryReadings(0, 0, 0, 0, 0, writes)));
     }
 
     public ActualSite site(boolean primary) {

@@ -136,18 +136,24 @@ public record ActualLayout(
         }
     }
 
-    /// Figures of an inventory that explain a design but do not size it. Each is 0 if it is not known.
+    /// Totals of an inventory that a scenario has no key for. Each is 0 if it is not known.
     ///
     /// @param sharedBytes the capacity of the cluster's shared volumes
     /// @param cpuLoadPercent the load of all hosts together
     /// @param sockets of each host, if all have the same number
     /// @param usedBytes the space that the disks of all VMs take today
+    /// @param listedMemoryBytes the memory of the VMs whose memory is listed
     public record InventoryReadings(
-            long sharedBytes, int cpuLoadPercent, int sockets, long usedBytes, GroupSamples writes) {
+            long sharedBytes,
+            int cpuLoadPercent,
+            int sockets,
+            long usedBytes,
+            long listedMemoryBytes,
+            GroupSamples writes) {
         public static final InventoryReadings NONE = new InventoryReadings(0, 0, 0);
 
         public InventoryReadings(long sharedBytes, int cpuLoadPercent, int sockets) {
-            this(sharedBytes, cpuLoadPercent, sockets, 0, GroupSamples.NONE);
+            this(sharedBytes, cpuLoadPercent, sockets, 0, 0, GroupSamples.NONE);
         }
     }
 

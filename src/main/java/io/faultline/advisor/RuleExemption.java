@@ -25,6 +25,11 @@ public record RuleExemption(String rule, String reason, Optional<LocalDate> expi
         return rule.equals(other.rule) && cluster.equalsIgnoreCase(other.cluster);
     }
 
+    /// Returns whether it applies to a cluster, whose name is empty without an inventory.
+    public boolean concerns(String name) {
+        return cluster.isEmpty() || cluster.equalsIgnoreCase(name);
+    }
+
     /// Returns an exemption without a reason or an expiry date.
     public static RuleExemption of(String rule) {
         return new RuleExemption(rule, "", Optional.empty());

@@ -132,7 +132,7 @@ public record Scenario(
     /// @param cluster empty without an inventory
     public Scenario forCluster(String cluster) {
         return withExemptions(exemptions.stream()
-                .filter(entry -> entry.cluster().isEmpty() || entry.cluster().equalsIgnoreCase(cluster))
+                .filter(entry -> entry.concerns(cluster))
                 .map(entry -> new RuleExemption(entry.rule(), entry.reason(), entry.expires()))
                 .toList());
     }

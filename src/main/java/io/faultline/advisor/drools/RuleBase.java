@@ -214,7 +214,7 @@ public final class RuleBase {
         int line = error.getLines().length == 0 ? 0 : Math.max(0, error.getLines()[0]);
         return Problem.at(path, line, "", error.getMessage().strip())
                 .maybe(
-                        "Check the fact names, field names and brackets. The manual lists the facts at /help/scenario-facts."
+                        "Check the fact names, field names and brackets. The manual lists the facts at /help/design-facts and /help/scenario-facts."
                                 + " For a rule from an earlier release, see \"Update a rule folder\" in the upgrade notes.");
     }
 }

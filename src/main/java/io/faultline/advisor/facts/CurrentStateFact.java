@@ -53,10 +53,29 @@ public sealed interface CurrentStateFact extends DesignFact {
 
     /// The shared volumes of an inventory, and the disks on them at their full size.
     ///
-    /// Present for the current state if the inventory has these sizes, unless a pool's drives are stated.
+    /// Present for the current state if the inventory has these sizes, unless a pool's drives are stated. The
+    /// compliance table also has it for the fullest volume, and for a design's volumes on an array.
+    ///
+    /// @param volume the name of a single volume; empty for all together
     record VolumeSpace(
+            @Figure(value = "Volume", sparse = true) String volume,
             @Figure("Size of the shared volumes") long volumeBytes,
             @Figure("Size of the VM disks") long provisionedBytes,
             @Figure("Share that is not provisioned") double freePercent)
-            implements CurrentStateFact {}
+            implements CurrentStateFact {
+
+        /// Returns `on {volume} ` for a message about a single volume, and otherwise nothing.
+        public String place() {
+            return volume.isEmpty() ? "" : "on {volume} ";
+        }
+
+        /// Calculates the free share of a positive size.
+        public static VolumeSpace of(String volume, long volumeBytes, long provisionedBytes) {
+            return new VolumeSpace(
+                    volume,
+                    volumeBytes,
+                    provisionedBytes,
+                    100.0 * (double) (volumeBytes - provisionedBytes) / (double) volumeBytes);
+        }
+    }
 }

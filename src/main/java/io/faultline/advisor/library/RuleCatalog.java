@@ -2,7 +2,8 @@ package io.faultline.advisor.library;
 
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Technology;
-/// The rules of a library by ID, each with its topic and technologies. A search reads cards, never Drools source.
+/// The rules of a library by ID, each with its topic and technologies. A search reads cards, and the Drools
+/// source of shipped rules only, because that of a custom rule may be confidential.
 import io.faultline.advisor.facts.DesignTopic;
 import java.util.Comparator;
 import java.util.List;
@@ -42,12 +43,20 @@ public final class RuleCatalog {
             "14_site_recovery", Technology.AZURE_SITE_RECOVERY);
 
     /// A rule with what it is found by.
-    public record Entry(RuleFile rule, String topic, List<Technology> technologies) {
+    public record Entry(RuleFile rule, boolean custom, String topic, List<Technology> technologies) {
+
+        private boolean hasTopic(String name) {
+            return topic.equals(name) || (name.equals(DesignTopic.POLICY.title()) && rule.enforcesPolicy());
+        }
 
         /// Returns the ID, the title, the topic and the technologies, in lower case.
         private String heading() {
             return Stream.concat(
-                            Stream.of(rule.id(), rule.card().title(), topic),
+                            Stream.of(
+                                    rule.id(),
+                                    rule.id().replace("-", ""),
+                                    rule.card().title(),
+                                    topic),
                             technologies.stream().map(Technology::displayName))
                     .collect(Collectors.joining(" "))
                     .toLowerCase(Locale.ROOT);
@@ -55,7 +64,14 @@ public final class RuleCatalog {
 
         private String text() {
             RuleCard card = rule.card();
-            return String.join(" ", heading(), card.synopsis(), card.why(), card.recommendation(), card.example())
+            return String.join(
+                            " ",
+                            heading(),
+                            card.synopsis(),
+                            card.why(),
+                            card.recommendation(),
+                            card.example(),
+                            custom ? "" : rule.rule().substring(rule.rule().indexOf("\nrule ") + 1))
                     .toLowerCase(Locale.ROOT);
         }
     }
@@ -66,7 +82,8 @@ public final class RuleCatalog {
         entries = library.ids().stream()
                 .sorted()
                 .flatMap(id -> library.find(id).stream())
-                .map(rule -> new Entry(rule, topicOf(rule), technologiesOf(rule)))
+                .map(rule -> new Entry(
+                        rule, library.customRules().containsKey(rule.id()), topicOf(rule), technologiesOf(rule)))
                 .toList();
     }
 
@@ -108,12 +125,12 @@ public final class RuleCatalog {
                 .findFirst();
     }
 
-    /// Returns the rules whose cards have all the words, first those that have them in their heading.
+    /// Returns the rules that have all the words, first those that have them in their heading.
     public List<Entry> search(String query, Optional<Technology> technology, Optional<String> topic) {
         List<String> words = List.of(query.strip().toLowerCase(Locale.ROOT).split("\\s+", -1));
         return entries.stream()
                 .filter(entry -> technology.map(entry.technologies()::contains).orElse(true))
-                .filter(entry -> topic.map(entry.topic()::equals).orElse(true))
+                .filter(entry -> topic.map(entry::hasTopic).orElse(true))
                 .filter(entry -> words.stream().allMatch(entry.text()::contains))
                 .sorted(Comparator.comparing(entry -> !words.stream().allMatch(entry.heading()::contains)))
                 .toList();

@@ -3,6 +3,7 @@ package io.faultline.advisor.library;
 import io.faultline.advisor.RuleCard;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -38,8 +39,19 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
     }
 
     /// Reads a rule that has neither a card nor a suite.
-    static RuleFile untested(String path, String rule) {
-        return new RuleFile(path, rule, CardText.generate(path, rule), "");
+    ///
+    /// @param text the whole file, which is compiled once for all its rules
+    /// @param part one of its rules; see [#split]
+    static RuleFile untested(String path, String text, String part) {
+        return new RuleFile(path, text, CardText.generate(path, part), "");
+    }
+
+    /// Returns the text of each rule in a file, or the whole text if it has none.
+    static List<String> split(String text) {
+        List<String> parts = List.of(text.split("(?m)^(?=rule \")", -1));
+        return parts.size() == 1
+                ? parts
+                : parts.stream().filter(part -> part.startsWith("rule \"")).toList();
     }
 
     public boolean isUntested() {

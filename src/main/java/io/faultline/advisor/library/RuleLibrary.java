@@ -80,8 +80,11 @@ public final class RuleLibrary {
         if (!Files.isRegularFile(source)) {
             return in(source, true);
         }
-        RuleFile rule = RuleFile.untested(shown(source), text(Path.of(""), source.toString()));
-        return withOwn(Map.of(rule.id(), rule), ProductLimits.shipped(), false);
+        String text = text(Path.of(""), source.toString());
+        return withOwn(
+                read(RuleFile.split(text), part -> RuleFile.untested(shown(source), text, part)),
+                ProductLimits.shipped(),
+                false);
     }
 
     private static RuleLibrary in(Path folder, boolean allowUntested) {
@@ -96,7 +99,7 @@ public final class RuleLibrary {
         Map<String, RuleFile> own = read(
                 standsAlone ? lines(reader.apply(INDEX)) : names(folder),
                 name -> untested.test(name)
-                        ? RuleFile.untested(shown(folder) + "/" + name + ".drl", reader.apply(name + ".drl"))
+                        ? onlyRuleOf(shown(folder) + "/" + name + ".drl", reader.apply(name + ".drl"))
                         : RuleFile.read(shown(folder), name, reader));
         Map<String, RuleFile> shipped = shipped().rules;
         Path manifest = folder.resolve(RuleManifest.FILE);
@@ -108,6 +111,14 @@ public final class RuleLibrary {
                     own.keySet().stream().filter(shipped::containsKey).findFirst());
         }
         return withOwn(own, limits, standsAlone);
+    }
+
+    private static RuleFile onlyRuleOf(String path, String text) {
+        if (RuleFile.split(text).size() > 1) {
+            throw ProblemException.of(Problem.at(path, 0, "", "A file in a rule folder can contain only one rule.")
+                    .maybe("Give each rule its own file, or pass this file to --rules."));
+        }
+        return RuleFile.untested(path, text, text);
     }
 
     private static RuleLibrary withOwn(Map<String, RuleFile> own, ProductLimits limits, boolean standsAlone) {

@@ -83,17 +83,20 @@ public final class AuditCommand implements Callable<Integer> {
     public Integer call() {
         Format output = OptionInput.choice("--format", format, Format.values());
         boolean unknownFails = OptionInput.choice("--fail-on", failOn, FailOn.values()) == FailOn.UNKNOWN;
-        Path policyFile = ruleOptions
-                .policyFile()
-                .orElseThrow(() -> ProblemException.of(Problem.at("audit", 0, "", "An audit needs a policy.")
-                        .maybe("Add --policy FILE; see policies.md in the manual.")));
         Advisor advisor = ruleOptions.loadAdvisor();
         var rules = new Assessor(advisor);
         Scenario scenario = ruleOptions.applyTo(
                 new Scenario("", Map.of(), Holdings.UNKNOWN, List.of()), Yaml.read("audit", "{}"), advisor.library());
         if (!ComplianceBuilder.hasLimits(scenario.policy(), rules)) {
-            throw ProblemException.of(Problem.at(policyFile.toString(), 0, "", "The policy sets no limit to check.")
-                    .maybe("Add one, such as spareHosts: N+1."));
+            throw ProblemException.of(
+                    ruleOptions
+                            .policyFile()
+                            .map(file -> Problem.at(file.toString(), 0, "", "The policy sets no limit to check.")
+                                    .maybe("Add one, such as spareHosts: N+1."))
+                            .orElseGet(
+                                    () -> Problem.at("audit", 0, "", "An audit needs a policy.")
+                                            .maybe(
+                                                    "Add --policy FILE, or --rules with a policy rule; see policies.md in the manual.")));
         }
         ComplianceTable table = audit(scenario, rules);
         var untested = UntestedRules.of(advisor);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -75,25 +76,34 @@ final class VolumeSizer {
         return !layout.listed().isEmpty() && layout.listed().stream().allMatch(volume -> volume.listedBytes() > 0);
     }
 
-    /// Returns whether a kept volume of an array has little free space or an unknown size.
+    /// Returns whether a kept volume of an array has little free space or an unknown size, or must meet a policy.
     private boolean isShortOfSpace() {
         return !design.isCurrent()
                 && !isPooled()
-                && layout.listed().stream().anyMatch(volume -> volume.listedBytes() < volume.sizeBytes());
+                && layout.listed().stream()
+                        .anyMatch(volume -> volume.listedBytes() < volume.sizeBytes() || policyHeadroom() > 0);
     }
 
-    /// Keeps each listed size that holds its disks after growth, and sizes the others like new volumes. VMs that are
+    private int policyHeadroom() {
+        return design.scenario().policy().headroomPercent().orElse(0);
+    }
+
+    /// Keeps each listed size that holds its disks with growth and the policy's headroom, and sizes the others like new
+    /// volumes. VMs that are
     /// off may be anywhere, so they count only if all volumes together have no room for them.
     private long[] extended() {
         List<ActualVolume> listed = layout.listed();
         long capacity = Math.max(
                 design.layout().readings().sharedBytes(),
                 listed.stream().mapToLong(ActualVolume::listedBytes).sum());
-        boolean fitsAll = demand.grown(layout.totalBytes()) <= capacity;
+        LongUnaryOperator required = bytes -> policyHeadroom() == 0
+                ? demand.grown(bytes)
+                : StorageDemand.withHeadroom(demand.grown(bytes), policyHeadroom());
+        boolean fitsAll = required.applyAsLong(layout.totalBytes()) <= capacity;
         return eachVolume(index -> {
             long size = listed.get(index).listedBytes();
             long wanted = wanted(index);
-            return size > 0 && size >= demand.grown(fitsAll ? used[index] : today(index))
+            return size > 0 && size >= required.applyAsLong(fitsAll ? used[index] : today(index))
                     ? size
                     : VendorUnits.roundUp(Math.max(GB, wanted), step(wanted));
         });
@@ -105,8 +115,7 @@ final class VolumeSizer {
             return sizes;
         }
         long each = sum(sizes) / sizes.length / GB * GB;
-        int free = Math.max(
-                LEAST_FREE_PERCENT, design.scenario().policy().headroomPercent().orElse(0));
+        int free = Math.max(LEAST_FREE_PERCENT, policyHeadroom());
         boolean fits = IntStream.range(0, sizes.length)
                 .allMatch(index -> StorageDemand.withHeadroom(demand.grown(used[index] + logs[index]), free) <= each);
         return fits && each * sizes.length >= layout.totalBytes() ? eachVolume(_ -> each) : sizes;

@@ -82,7 +82,7 @@ record ActualEnvironmentBuilder(
                 current,
                 esxi,
                 cluster.have().datacenterEdition() == Told.YES,
-                readings(vms.samples(tiers, current)));
+                readings(vms.samples(tiers, current), vms.indexes(current)));
         return new ActualEnvironment(
                 all,
                 vms.indexes(current).stream()
@@ -217,7 +217,7 @@ record ActualEnvironmentBuilder(
                 settings);
     }
 
-    private InventoryReadings readings(GroupSamples samples) {
+    private InventoryReadings readings(GroupSamples samples, List<Integer> included) {
         List<Integer> sockets = hosts.stream()
                 .map(host -> Objects.requireNonNullElse(host.source().sockets(), 0))
                 .distinct()
@@ -227,6 +227,10 @@ record ActualEnvironmentBuilder(
                 new MeasuredCpuLoad(hosts).percent(),
                 sockets.size() == 1 ? sockets.getFirst() : 0,
                 volumes.usedBytes(),
+                included.stream()
+                        .filter(vms.memory::isRead)
+                        .mapToLong(vms.memory::of)
+                        .sum(),
                 samples);
     }
 }

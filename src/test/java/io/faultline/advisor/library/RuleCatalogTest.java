@@ -30,6 +30,10 @@ class RuleCatalogTest {
     void aRuleIsFoundByItsIdAndByAllWordsOfAQuery() {
         assertThat(search("dpo-005")).startsWith("DPO-005");
         assertThat(search("Policy  oldest")).contains("DPO-005");
+        assertThat(search("DME007")).startsWith("DME-007");
+        assertThat(search("headroomPercent")).contains("DME-007", "DCS-005");
+        assertThat(ids(catalog.search("", Optional.empty(), Optional.of("Policy"))))
+                .contains("DPO-005", "DME-007");
         assertThat(search("policy oldest zebra")).isEmpty();
     }
 

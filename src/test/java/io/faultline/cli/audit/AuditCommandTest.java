@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -149,6 +150,17 @@ class AuditCommandTest {
     }
 
     @Test
+    void aVmWithoutSizesHidesNoViolationOfTheOthers() throws IOException {
+        Files.writeString(
+                Path.of(inventory, "vms.csv"), "P-gap,P1,PROD,,\nR-gap,R1,R&D Köln,,\n", StandardOpenOption.APPEND);
+
+        Ran answer = audit("headroomPercent: 20\nvcpusPerCore: 1", "--format", "json");
+
+        assertThat(states(answer, "memoryHeadroom")).containsExactly("PROD violates", "R&D Köln unknown");
+        assertThat(states(answer, "vcpusPerCore")).containsExactly("PROD violates", "R&D Köln unknown");
+    }
+
+    @Test
     void anAuditWithoutALimitIsRefused() throws IOException {
         assertThat(audit("name: Empty").code()).isEqualTo(2);
         assertThat(Ran.by("audit", inventory).code()).isEqualTo(2);
@@ -162,6 +174,17 @@ class AuditCommandTest {
                 rules.resolve("density.drl"),
                 Files.readString(Path.of("src/docs/examples/policy-rules/site/vm-density.drl"))
                         .replace("> 50", "> 5"));
+        String first = Files.readString(rule);
+        Path several = Files.writeString(
+                folder.resolve("several.drl"),
+                first
+                        + first.substring(first.indexOf("rule \""))
+                                .replace("ORG-001", "ORG-002")
+                                .replace("rule \"", "rule \"Looser: ")
+                                .replace("> 5", "> 50"));
+        Ran both = Ran.by("audit", "--rules", several.toString(), "--format", "json", inventory);
+        assertThat(states(both, "ORG-001")).containsExactly("PROD violates", "R&D Köln complies");
+        assertThat(states(both, "ORG-002")).containsExactly("PROD complies", "R&D Köln complies");
 
         Ran answer = audit("name: Own rules only", "--rules", rule.toString(), "--format", "json");
 

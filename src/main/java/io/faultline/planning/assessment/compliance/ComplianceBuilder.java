@@ -9,6 +9,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignPolicy;
 import io.faultline.advisor.facts.PoolCapacity;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.advisor.facts.VmRestriction;
 import io.faultline.advisor.facts.WindowsSupport;
 import io.faultline.planning.assessment.check.CheckContext;
 import io.faultline.planning.assessment.check.DesignRuleRunner;
@@ -128,8 +129,11 @@ public final class ComplianceBuilder {
     private ComplianceRow row(PolicyLimit limit, String required) {
         List<LimitResult> results =
                 judge(resultsUnder(limit.isolate(policy)), result -> limit.covers(result, policy)).stream()
-                        .map(result ->
-                                limit == PolicyLimit.SITE_CAPACITY ? result.forPartialReplication(facts) : result)
+                        .map(result -> switch (limit) {
+                            case SITE_CAPACITY -> result.forPartialReplication(facts);
+                            case WITNESS_TYPE -> result.forWitnessType();
+                            default -> result;
+                        })
                         .toList();
         Optional<LimitResult> worst = results.stream().max(WORST_LAST);
         String ownRule = limit.rules().getFirst();
@@ -147,6 +151,7 @@ public final class ComplianceBuilder {
                 unreported
                         .map(ComplianceBuilder::missing)
                         .or(() -> worst.map(one -> actual(limit, one)))
+                        .filter(_ -> state != ComplianceState.UNKNOWN || waive(state, exceptionRules) == state)
                         .orElse(""),
                 unreported
                         .map(name -> "The result depends on a value that is not specified: " + name + ".")
@@ -214,7 +219,10 @@ public final class ComplianceBuilder {
         if (worst.state() == ComplianceState.UNKNOWN) {
             return missing(limit.need().map(requirements::missingFigure).orElse(worst.missing()));
         }
-        return limit == PolicyLimit.SPARE_HOSTS ? spareHosts(worst.state()) : ActualFigure.of(limit, worst.result());
+        return limit == PolicyLimit.SPARE_HOSTS
+                        && worst.result().matched(VmRestriction.class).isEmpty()
+                ? spareHosts(worst.state())
+                : ActualFigure.of(limit, worst.result());
     }
 
     private static String missing(String figure) {
@@ -236,10 +244,10 @@ public final class ComplianceBuilder {
                     .map(LimitResult::state)
                     .reduce(ComplianceState.COMPLIES, (one, other) -> one.compareTo(other) >= 0 ? one : other);
             if (reached != ComplianceState.VIOLATES) {
-                return (reached == ComplianceState.COMPLIES ? "N+" : "At most N+") + spare;
+                return (reached == ComplianceState.COMPLIES ? "Only N+" : "At most N+") + spare;
             }
         }
-        return "None";
+        return "No spare host";
     }
 
     /// One spare host is what host maintenance and host failure need without any policy. A change does not say at which

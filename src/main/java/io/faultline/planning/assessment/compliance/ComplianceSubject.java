@@ -4,12 +4,16 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CurrentStateFact.HostFailover;
+import io.faultline.advisor.facts.CurrentStateFact.VolumeSpace;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.result.verdict.Change;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What is compared with a policy: a cluster as it is, or a proposed design.
 ///
@@ -37,6 +41,26 @@ public record ComplianceSubject(
                 Told.of(topology.clustered()),
                 Told.of(topology.storage() != StorageLayout.Kind.LOCAL_DISKS),
                 copied || design.replicatesVms());
-        return new ComplianceSubject(design, false, List.of(failover), true, true, changes);
+        List<DesignFact> facts = Stream.<DesignFact>concat(Stream.of(failover), volumeSpace(design).stream())
+                .toList();
+        return new ComplianceSubject(design, false, facts, true, true, changes);
+    }
+
+    /// Returns the space on a new array, or on the volumes of an inventory once they are extended.
+    private static Optional<VolumeSpace> volumeSpace(InfrastructureDesign design) {
+        var demand = new StorageDemand(design);
+        boolean listed = design.layout().readings().sharedBytes() > 0;
+        if (!design.storage().kind().isArray()
+                || design.topology().stretched()
+                || demand.sharedBytes() == 0
+                || !(listed || demand.hasNewArray())) {
+            return Optional.empty();
+        }
+        long added = design.volumes().stream()
+                .mapToLong(volume -> Math.max(0, volume.sizeBytes() - volume.existingBytes()))
+                .sum();
+        long size = demand.hasNewArray() ? demand.sharedBytes() : demand.existingSharedBytes() + added;
+        return Optional.of(VolumeSpace.of(
+                "", size, design.values().stated().grown(design.storage().totalBytes())));
     }
 }

@@ -1,10 +1,12 @@
 package io.faultline.planning.assessment.compliance;
 
+import io.faultline.advisor.Piece;
 import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignLayout;
+import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.advisor.facts.PoolLayout;
 import io.faultline.advisor.facts.QuorumVotes;
 import io.faultline.advisor.facts.Remedy;
@@ -12,6 +14,7 @@ import io.faultline.advisor.facts.ReplicaStatus;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.planning.design.DesignValues;
 import io.faultline.planning.result.compliance.ComplianceState;
+import io.faultline.planning.result.verdict.Phrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,13 +47,22 @@ record LimitResult(RuleResult result, ComplianceState state, String missing, Str
         return new LimitResult(result, state, "", result.text());
     }
 
-    /// Returns the label of the first value that a result depends on and that is not stated; may be empty.
+    /// Returns the label of the first value that a result depends on and that is not stated, or else the subject of
+    /// its question; may be empty.
     static String missingFigure(RuleResult result, DesignValues values) {
         return result.fields().stream()
                 .filter(field -> !values.isStated(field))
                 .map(ScenarioField::label)
                 .findFirst()
-                .orElse("");
+                .orElseGet(() -> subjectOf(result));
+    }
+
+    private static String subjectOf(RuleResult result) {
+        if (result.piece() != Piece.OTHER) {
+            return Phrases.upperFirst(result.piece().title());
+        }
+        DesignTopic topic = result.firing().topic();
+        return topic == DesignTopic.POLICY || topic == DesignTopic.OTHER ? "" : topic.title() + " details";
     }
 
     private static Optional<ScenarioField<?>> assumedFigure(
@@ -73,6 +85,17 @@ record LimitResult(RuleResult result, ComplianceState state, String missing, Str
                         && !subject.design().values().isStated(ScenarioField.RESILIENCY)
                 ? Optional.of(ScenarioField.RESILIENCY)
                 : Optional.empty();
+    }
+
+    /// Returns the result as Not applicable without a witness. The allowed types do not require one.
+    LimitResult forWitnessType() {
+        boolean none = result.matched(QuorumVotes.class)
+                .filter(votes -> votes.witness().isEmpty())
+                .isPresent();
+        return none && state == ComplianceState.COMPLIES
+                ? new LimitResult(
+                        result, ComplianceState.NOT_APPLICABLE, "", "The limit allows types, but requires no witness.")
+                : this;
     }
 
     /// Returns the result as Unknown if it is a shortage of capacity that counts VMs without a replica.

@@ -1,5 +1,6 @@
 package io.faultline.planning.assessment.compliance;
 
+import io.faultline.advisor.ActualEnvironment.FailoverRestriction;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.QuantityText;
@@ -11,6 +12,7 @@ import io.faultline.advisor.facts.CpuCapacity;
 import io.faultline.advisor.facts.MemoryCapacity;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.facts.SecondSiteStorage;
+import io.faultline.advisor.facts.VmRestriction;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.spaces.Resiliency;
 import java.util.List;
@@ -25,7 +27,8 @@ enum PolicyLimit {
     SPARE_HOSTS(
             "spareHosts",
             "Spare hosts",
-            OrganizationPolicy.SPARE_HOSTS_RULE + " DPO-007 DCS-001 DME-001 DME-002 DCU-002 DQU-002 DQU-005 DST-005"),
+            OrganizationPolicy.SPARE_HOSTS_RULE
+                    + " DPO-007 DCS-001 DME-001 DME-002 DCU-002 DQU-002 DQU-005 DST-005 DPL-017"),
     MEMORY_HEADROOM("memoryHeadroom", "Memory headroom", "DME-007"),
     CPU_HEADROOM("cpuHeadroom", "CPU headroom", "DCU-002"),
     STORAGE_HEADROOM("storageHeadroom", "Storage headroom", "DCS-005 DST-006"),
@@ -124,10 +127,7 @@ enum PolicyLimit {
             return false;
         }
         return switch (this) {
-            // VMs start whatever the CPU load is, so only a known overload counts.
-            case SPARE_HOSTS ->
-                !CPU_HEADROOM.rules().contains(result.rule())
-                        || (result.outcome() == CheckOutcome.FAILED && !isAfterSiteFailure(result));
+            case SPARE_HOSTS -> concernsRestarts(result);
             case MEMORY_HEADROOM, CPU_HEADROOM, VCPUS_PER_CORE -> !isAfterSiteFailure(result);
             case SITE_CAPACITY ->
                 isAfterSiteFailure(result)
@@ -136,6 +136,17 @@ enum PolicyLimit {
                                 : headroom(policy).isPresent());
             default -> true;
         };
+    }
+
+    /// VMs start whatever the CPU load is, so only a known overload counts. A low priority only affects a drain.
+    private static boolean concernsRestarts(RuleResult result) {
+        if (CPU_HEADROOM.rules().contains(result.rule())) {
+            return result.outcome() == CheckOutcome.FAILED && !isAfterSiteFailure(result);
+        }
+        return result.matched(VmRestriction.class)
+                .map(vms -> FailoverRestriction.valueOf(vms.restriction()))
+                .map(kind -> kind == FailoverRestriction.NOT_CLUSTERED || kind == FailoverRestriction.NO_AUTO_START)
+                .orElse(true);
     }
 
     private static boolean isAfterSiteFailure(RuleResult result) {

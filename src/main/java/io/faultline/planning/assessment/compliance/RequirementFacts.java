@@ -142,7 +142,7 @@ final class RequirementFacts {
                 demand.need(),
                 unknown.isEmpty() ? Told.NO : Told.UNKNOWN,
                 "",
-                unknown.isEmpty() ? "" : "What protects the VMs? Nothing that is specified does.",
+                unknown.isEmpty() ? "" : "Which technology protects the VMs? None is specified.",
                 false,
                 0,
                 0,

@@ -10,6 +10,7 @@ import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
 import io.faultline.advisor.history.RuleHistory;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,6 +28,13 @@ public record StandardPolicy(PolicyFile file, RuleLibrary library) {
 
     public OrganizationPolicy policy() {
         return file.policy();
+    }
+
+    /// Returns the file's exceptions that concern a cluster, including expired ones.
+    public List<RuleExemption> exemptionsFor(String cluster) {
+        return file.exemptions().stream()
+                .filter(entry -> entry.concerns(cluster))
+                .toList();
     }
 
     /// Returns whether only the file can disable a rule: a custom policy rule, or the rule of a limit that it sets.

@@ -41,7 +41,12 @@ public final class CurrentCompliance {
             return PolicyCompliance.NONE;
         }
         List<DesignFact> others = new ArrayList<>(List.of(facts.hostFailover()));
-        facts.volumeSpace().filter(_ -> !facts.hasStatedPool()).ifPresent(others::add);
+        facts.volumeSpace().filter(_ -> !facts.hasStatedPool()).ifPresent(all -> {
+            others.add(all);
+            facts.fullestVolume()
+                    .filter(one -> one.freePercent() < all.freePercent())
+                    .ifPresent(others::add);
+        });
         boolean layoutKnown = facts.failover() == Told.NO
                 || (facts.failover() == Told.YES && !facts.storage().isEmpty());
         boolean replicationKnown = facts.isFrom(InventorySource.COLLECTOR) || facts.have.secondSite() == Told.NO;

@@ -14,6 +14,7 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
+import io.faultline.advisor.ActualLayout.ActualVolume;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -32,12 +33,17 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.inventory.InventorySource;
+import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.current.PlacedVm;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// What an inventory or a typed scenario states about the present environment, as opposed to what a design assumes.
 final class EnvironmentFacts {
@@ -182,9 +188,30 @@ final class EnvironmentFacts {
     /// Returns the provisioned share of the shared volumes, if their size and that of the disks are known.
     Optional<VolumeSpace> volumeSpace() {
         long disks = have.get(VM_STORAGE).orElse(0L);
-        return volumeBytes
-                .filter(size -> size > 0 && disks > 0)
-                .map(size -> new VolumeSpace(size, disks, 100.0 * (double) (size - disks) / (double) size));
+        return volumeBytes.filter(size -> size > 0 && disks > 0).map(size -> VolumeSpace.of("", size, disks));
+    }
+
+    /// Returns the volume with the least free space. An inventory names only the volume of each VM's first disk, so
+    /// VMs that may have others are not counted.
+    Optional<VolumeSpace> fullestVolume() {
+        Map<Integer, Long> provisioned = vms.stream()
+                .filter(vm -> vm.simulated().settings().volume() >= 0 && hasOneDisk(vm.source()))
+                .collect(Collectors.groupingBy(
+                        vm -> vm.simulated().settings().volume(),
+                        TreeMap::new,
+                        Collectors.summingLong(vm ->
+                                Objects.requireNonNullElse(vm.source().disks().provisionedBytes(), 0L))));
+        List<ActualVolume> listed = design.storage().listed();
+        return provisioned.keySet().stream()
+                .filter(index -> index < listed.size() && listed.get(index).listedBytes() > 0)
+                .map(index -> VolumeSpace.of(
+                        listed.get(index).name(), listed.get(index).listedBytes(), provisioned.getOrDefault(index, 0L)))
+                .min(Comparator.comparingDouble(VolumeSpace::freePercent));
+    }
+
+    private static boolean hasOneDisk(InventoryVm vm) {
+        return Objects.equals(vm.devices().diskCount(), 1)
+                || Objects.equals(vm.disks().largestBytes(), vm.disks().provisionedBytes());
     }
 
     Told witness() {

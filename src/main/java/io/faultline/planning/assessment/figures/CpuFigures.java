@@ -158,11 +158,17 @@ final class CpuFigures {
 
     private long vcpus(Predicate<VmGroup> groups) {
         GroupFigure.Total known = context.design.totals().total(GroupWorkload::vcpus, groups);
-        return known.amount()
-                + (known.complete()
-                        ? 0
-                        : context.statedVms(
-                                groups.and(group -> !group.workload().vcpus().isExact())));
+        if (known.complete()) {
+            return known.amount();
+        }
+        Predicate<VmGroup> unknown =
+                groups.and(group -> !group.workload().vcpus().isExact());
+        long listed = context.design.vms().stream()
+                .filter(vm -> vm.settings().vcpus() > 0 && unknown.test(context.design.group(vm)))
+                .filter(vm -> !context.design.group(vm).workload().vcpus().isShare())
+                .mapToLong(vm -> vm.settings().vcpus() - 1L)
+                .sum();
+        return known.amount() + context.statedVms(unknown) + listed;
     }
 
     /// Returns the cores that each host needs, including its reserve; 0 without a demand or without hosts.

@@ -19,8 +19,13 @@ public record WorkloadTotals(InfrastructureDesign design) {
         return GroupFigure.total(design.groups(), selected, figure);
     }
 
+    /// Returns the memory of some groups. If an inventory lacks some sizes, all VMs have at least the listed ones.
     public GroupFigure.Total memory(Predicate<VmGroup> selected) {
-        return total(GroupWorkload::memory, selected);
+        GroupFigure.Total memory = total(GroupWorkload::memory, selected);
+        return memory.complete() || !design.groups().stream().allMatch(selected)
+                ? memory
+                : new GroupFigure.Total(
+                        Math.max(memory.amount(), design.layout().readings().listedMemoryBytes()), false);
     }
 
     /// Returns the average write rate of some groups; 0 if it is not known. That of all VMs bounds an unknown share.

@@ -6,6 +6,7 @@ import io.faultline.planning.assessment.current.CurrentCompliance;
 import io.faultline.planning.assessment.current.OverviewBuilder;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.ComplianceTable;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.EnvironmentOverview;
@@ -16,6 +17,7 @@ import io.faultline.planning.search.Assessor;
 import io.faultline.planning.workshop.InventoryReplacement;
 import io.faultline.planning.workshop.WorkshopInputs;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +70,8 @@ public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
                 .orElse(PolicyCompliance.NONE);
     }
 
-    /// Compares every cluster with the policy, each with its own answers. One whose answers are invalid is left out.
+    /// Compares every cluster with the policy, each with its own answers, and lists those that violate it first.
+    /// One whose answers are invalid is left out.
     public ComplianceTable complianceOfAll(WorkshopInputs inputs, CalculationProgress progress) {
         List<ComplianceTable.Column> columns = new ArrayList<>();
         List<String> names = inputs.clusterNames();
@@ -79,6 +82,7 @@ public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
                 columns.add(new ComplianceTable.Column(names.get(index), compliance));
             }
         }
+        columns.sort(Comparator.comparing(column -> column.compliance().state() != ComplianceState.VIOLATES));
         return new ComplianceTable(List.copyOf(columns));
     }
 

@@ -132,6 +132,10 @@ public final class DecisionStep extends StepPane {
                 .filter(one -> one.state() == VerdictState.UNKNOWN)
                 .forEach(one ->
                         conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));
+        design.compliance()
+                .violation()
+                .filter(_ -> design.isBuilt())
+                .ifPresent(text -> conditions.add(StatusIcon.FAILED.line(text)));
         conditions.add(CoverageNotes.lines(state, design, state::selectedIndex));
         VerdictConditions all = VerdictConditions.of(design);
         all.texts().forEach(text -> conditions.add(StatusIcon.CONDITION.line(text)));

@@ -52,8 +52,8 @@ public final class LinkFlowState extends AbstractFlowState {
     private boolean forLab;
 
     public LinkFlowState(WorkshopServices services, Asking.Answered opened, String failure, boolean forLab) {
-        this.forLab = forLab;
         super(services);
+        this.forLab = forLab;
         this.opened = opened;
         inputs = WorkshopInputs.of(
                 1,

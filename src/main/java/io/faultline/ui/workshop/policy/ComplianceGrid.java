@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 @StyleSheet("flow-policy.css")
 public final class ComplianceGrid extends Div {
 
+    private static final int COLUMNS_THAT_FIT = 6;
+
     private final BiConsumer<Column, ComplianceRow> open;
     private ComplianceTable shown = new ComplianceTable(List.of());
 
@@ -51,6 +53,10 @@ public final class ComplianceGrid extends Div {
             Controls.addRow(table, cells.toArray());
         }
         removeAll();
+        if (compliance.columns().size() > COLUMNS_THAT_FIT) {
+            add(Controls.hint(
+                    "Scroll sideways to see all " + compliance.columns().size() + "."));
+        }
         add(Tables.scrolling("Compliance with the policy", table));
     }
 

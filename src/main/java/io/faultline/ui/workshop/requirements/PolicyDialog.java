@@ -4,7 +4,11 @@ import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.OrganizationPolicy;
@@ -139,9 +143,11 @@ public final class PolicyDialog {
             exceptions.removeAll();
             stored.forEach(this::addException);
         });
+        var top = new Div(heading, messages, exceptions);
+        state.inputs().standard().map(this::serverPolicy).ifPresent(top::addComponentAsFirst);
         new FlowDialog(
                         "Policy",
-                        new Div(serverPolicy(), heading, messages, exceptions),
+                        top,
                         fields,
                         new H3("Required protection"),
                         situations(),
@@ -151,17 +157,26 @@ public final class PolicyDialog {
                 .open();
     }
 
-    private Div serverPolicy() {
-        Div notice = Pieces.div("server-policy");
-        state.inputs()
-                .standard()
-                .map(StandardPolicy::policy)
-                .ifPresent(policy -> notice.add(
-                        new H3("This server's policy" + (policy.name().isEmpty() ? "" : ": " + policy.name())),
-                        Controls.list(policy.describe()),
-                        Controls.hint("It applies to every scenario. The fields below can only tighten it.")));
-        notice.setVisible(notice.getComponentCount() > 0);
-        return notice;
+    private Div serverPolicy(StandardPolicy standard) {
+        String name = standard.policy().name();
+        UnorderedList terms = Controls.list(standard.policy().describe());
+        standard.exemptionsFor(state.inputs().cluster())
+                .forEach(exception -> terms.add(new ListItem(describe("Exception for ", exception))));
+        var overridden = new Paragraph();
+        state.observe(overridden, () -> {
+            List<String> applied = state.inputs().governed().policy().describe();
+            List<String> looser = state.inputs().given().policy().describe().stream()
+                    .filter(term -> !applied.contains(term))
+                    .toList();
+            overridden.setText("It overrides these values of the scenario: " + String.join("; ", looser) + ".");
+            overridden.setVisible(!looser.isEmpty());
+        });
+        return Pieces.div(
+                "server-policy",
+                new H3("This server's policy" + (name.isEmpty() ? "" : ": " + name)),
+                terms,
+                Controls.hint("It applies to every scenario. The fields below can only tighten it."),
+                Pieces.in(overridden, "isolated"));
     }
 
     private Div files() {
@@ -238,16 +253,24 @@ public final class PolicyDialog {
                     .ifPresent(status::fail);
             exceptions.getElement().callJsFunction("focus");
         });
-        String subject = exception.rule() + (exception.cluster().isEmpty() ? "" : " on " + exception.cluster());
-        remove.setAriaLabel("Remove the exception for " + subject);
+        remove.setAriaLabel("Remove the exception for " + subject(exception));
         remove.setVisible(state.canEdit());
-        String text = (state.inputs().enforcesStandard(exception.rule())
-                        ? "Ignored under the server's policy: exception for "
-                        : "Exception for ")
-                + subject
+        boolean ignored = state.inputs().enforcesStandard(exception.rule());
+        Span text =
+                describe(ignored ? "Ignored under the server's policy: exception for " : "Exception for ", exception);
+        exceptions.add(new SettingRow(Pieces.in(text, "grow"), status, remove));
+    }
+
+    private static String subject(RuleExemption exception) {
+        return exception.rule() + (exception.cluster().isEmpty() ? "" : " on " + exception.cluster());
+    }
+
+    private static Span describe(String lead, RuleExemption exception) {
+        String text = lead
+                + subject(exception)
                 + exception.expires().map(date -> ", valid through " + date).orElse("")
                 + (exception.reason().isEmpty() ? "" : ": " + exception.reason());
-        exceptions.add(new SettingRow(Pieces.in(RuleLinks.inText(text, exception.rule()), "grow"), status, remove));
+        return RuleLinks.inText(text, exception.rule());
     }
 
     private <T> TextField limit(

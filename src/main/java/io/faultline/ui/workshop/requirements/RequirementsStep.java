@@ -44,6 +44,7 @@ public final class RequirementsStep extends StepPane {
 
     private final H1 title = new H1("What do you need to handle?");
     private final NativeButton groups;
+    private final NativeButton policyLink;
     private final RequirementRow siteMove;
     private final SettingRow today = new SettingRow("Today");
     private final Span hardware = Pieces.span("dim grow", "");
@@ -85,7 +86,8 @@ public final class RequirementsStep extends StepPane {
                 new KeyQuestions(state, field -> state.inputs().environment().isEmpty() && BASICS.contains(field));
         environment.add(new H2("Your hardware"), settings, new FlowCard(questions), capacity);
         environment.setVisible(false);
-        Div hint = Pieces.div("flow-heading dim", groups);
+        policyLink = Controls.link(verb + " policy", () -> PolicyDialog.open(state));
+        Div hint = Pieces.div("flow-heading dim", Pieces.div("flow-row", groups, policyLink));
         if (state.canEdit() && state.workshop().isEmpty()) {
             hint.addComponentAsFirst(new Span(
                     new Span("Select all that apply, or open an "),
@@ -96,6 +98,7 @@ public final class RequirementsStep extends StepPane {
                 Pieces.div("requirements-form", title, needs, hint, environment),
                 Pieces.div("requirements-answer", new ScenarioAnswerCard(state), new RecommendationPanel(state, () -> {
                     environment.setVisible(true);
+                    policyLink.setVisible(false);
                     hosts.focus();
                 })));
         if (state.workshop().isEmpty()) {
@@ -118,6 +121,7 @@ public final class RequirementsStep extends StepPane {
                 || !state.inputs().governed().policy().describe().isEmpty()
                 || !given.exemptions().isEmpty()
                 || given.have().has(GROWTH_PERCENT));
+        policyLink.setVisible(!environment.isVisible());
         groups.setText(
                 given.workloads().isEmpty()
                         ? "Set targets per group"

@@ -48,6 +48,8 @@ public final class ExemptionDialog extends FlowDialog {
         expires.setId("exception-expires");
         expires.setPlaceholder("e.g. " + DateField.format(assessed.plusMonths(6)));
         expires.setHelperText("The rule applies again after this day.");
+        reason.setRequiredIndicatorVisible(deviation);
+        expires.setRequiredIndicatorVisible(deviation);
         var error = new ActionStatus();
         Div fields = Pieces.div("exemption-fields", reason, expires);
         boolean inFile = rules.stream().anyMatch(state.inputs()::enforcesStandard);
@@ -78,11 +80,18 @@ public final class ExemptionDialog extends FlowDialog {
                     .map(rule -> new RuleExemption(rule, reason.getValue(), expires.getOptionalValue(), cluster))
                     .toList();
             if (inFile) {
+                boolean first = state.inputs()
+                        .standard()
+                        .orElseThrow()
+                        .file()
+                        .exemptions()
+                        .isEmpty();
                 entry.removeAll();
                 entry.add(
-                        new Paragraph("Ask the administrator to add this under off: in the policy file, and to restart"
-                                + " the server."),
-                        Pieces.in(new Pre(ExemptionText.entries(added)), "rule-source"));
+                        new Paragraph("Ask the administrator to add this " + (first ? "to" : "under off: in")
+                                + " the policy file, and to restart" + " the server."
+                                + (cluster.isEmpty() ? " It names no cluster, so it applies to every scenario." : "")),
+                        Pieces.in(new Pre((first ? "off:\n" : "") + ExemptionText.entries(added)), "rule-source"));
             } else {
                 state.edit(scenario -> scenario.withAddedExemptions(added)).ifPresentOrElse(error::fail, this::close);
             }
@@ -93,18 +102,15 @@ public final class ExemptionDialog extends FlowDialog {
     /// Removes the exceptions that disable a rule for the selected cluster, and returns the reason if that is refused.
     public static Optional<String> enable(FlowState state, String rule) {
         String cluster = state.inputs().cluster();
+        Optional<LocalDate> today = Optional.of(state.inputs().today());
         if (state.inputs().standard().stream()
-                .map(standard -> standard.applyTo(state.inputs().scenario().withExemptions(List.of())))
-                .anyMatch(governed -> governed.forCluster(cluster)
-                        .withDefaultDate(state.inputs().today())
-                        .off()
-                        .contains(rule))) {
+                .flatMap(standard -> standard.exemptionsFor(cluster).stream())
+                .anyMatch(entry -> entry.rule().equals(rule) && entry.isInForce(today))) {
             return Optional.of(
                     "The server's policy file disables this rule. Ask the administrator to remove the entry.");
         }
         return state.edit(scenario -> scenario.withExemptions(scenario.exemptions().stream()
-                .filter(entry -> !(entry.rule().equals(rule)
-                        && (entry.cluster().isEmpty() || entry.cluster().equalsIgnoreCase(cluster))))
+                .filter(entry -> !(entry.rule().equals(rule) && entry.concerns(cluster)))
                 .toList()));
     }
 }

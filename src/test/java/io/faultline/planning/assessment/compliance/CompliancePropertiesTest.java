@@ -53,6 +53,8 @@ class CompliancePropertiesTest {
                     .map(ComplianceRow::key)
                     .isNotEmpty()
                     .isEqualTo(limits);
+            assertThat(design.compliance().withState(ComplianceState.UNKNOWN))
+                    .allMatch(row -> !row.actual().isEmpty());
             if (design.isBuilt() && design.state().compareTo(VerdictState.UNKNOWN) < 0) {
                 assertThat(design.compliance().withState(ComplianceState.VIOLATES))
                         .as(design.title())

@@ -62,12 +62,12 @@ class ComplianceTest {
     @CsvSource(delimiter = '|', textBlock = """
         spareHosts | spareHosts: 2 | SAN, SIZES, vmMemory: 160GB, witness: yes | COMPLIES | N+2
         spareHosts | spareHosts: 2 | SAN, SIZES, vmMemory: 201GB, witness: yes | VIOLATES | N+1
-        spareHosts | spareHosts: 2 | SAN, SIZES, vmMemory: 301GB, witness: yes | VIOLATES | None
+        spareHosts | spareHosts: 2 | SAN, SIZES, vmMemory: 301GB, witness: yes | VIOLATES | No spare host
         spareHosts | spareHosts: 2 | SAN, SIZES, vmMemory: 160GB, witness: no  | VIOLATES | N+1
         spareHosts | spareHosts: 2 | SAN, SIZES, vmMemory: 160GB               | UNKNOWN  | witness
         spareHosts | spareHosts: 1 | SAN, vmMemory: 160GB                      | UNKNOWN  | Memory
         spareHosts | spareHosts: 1 | hosts: 4, SIZES, vmMemory: 160GB          | UNKNOWN  | Clustering
-        spareHosts | spareHosts: 1 | hosts: 4, oneCluster: no, SIZES, vmMemory: 160GB | VIOLATES | None
+        spareHosts | spareHosts: 1 | hosts: 4, oneCluster: no, SIZES, vmMemory: 160GB | VIOLATES | No spare host
         memoryHeadroom | headroomPercent: 20 | SAN, SIZES, vmMemory: 240GB | COMPLIES | 20%
         memoryHeadroom | headroomPercent: 20 | SAN, SIZES, vmMemory: 241GB | VIOLATES | 19%
         memoryHeadroom | headroomPercent: 20 | SAN, SIZES                  | UNKNOWN  | memory
@@ -93,6 +93,7 @@ class ComplianceTest {
         allowCloudServices | allowCloudServices: no | SAN                     | UNKNOWN  | Witness
         witnessTypes | witnessTypes: [fileShare] | SAN, witnessKind: fileShare | COMPLIES | File share
         witnessTypes | witnessTypes: [fileShare] | SAN, witnessKind: disk      | VIOLATES | Disk
+        witnessTypes | witnessTypes: [fileShare] | SAN, witness: no | NOT_APPLICABLE | No witness
         witnessTypes | witnessTypes: [fileShare] | SAN, witness: yes           | UNKNOWN  | Witness type
         witnessTypes | witnessTypes: [fileShare] | SAN                         | UNKNOWN  | Witness
         witnessTypes | witnessTypes: [fileShare] | hosts: 2, oneCluster: no    | NOT_APPLICABLE | ''
@@ -115,6 +116,7 @@ class ComplianceTest {
         unplannedHostFailure | needs: {unplannedHostFailure: {rto: 10m}} | SAN, SIZES, vmMemory: 160GB | COMPLIES | RPO 0
         unplannedHostFailure | needs: {unplannedHostFailure: {rto: 4m}}  | SAN, SIZES, vmMemory: 160GB | VIOLATES | RTO
         unplannedHostFailure | needs: {unplannedHostFailure: yes} | SAN, SIZES, vmMemory: 301GB | VIOLATES | Not met
+        unplannedHostFailure | needs: {unplannedHostFailure: yes} | hosts: 4, oneCluster: yes, SIZES, vmMemory: 160GB | UNKNOWN | storage
         unplannedHostFailure | needs: {unplannedHostFailure: yes} | hosts: 1                    | VIOLATES | Not covered
         unplannedHostFailure | needs: {unplannedHostFailure: yes} | hosts: 4                    | UNKNOWN  | Clustering
         unplannedHostFailure | needs: {unplannedHostFailure: yes}, spareHosts: 2, headroomPercent: 50 | SAN, SIZES, vmMemory: 240GB | COMPLIES | RTO

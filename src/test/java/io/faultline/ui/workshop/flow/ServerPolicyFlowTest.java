@@ -25,6 +25,7 @@ import io.faultline.testing.Screens;
 import io.faultline.ui.advisor.record.RecordPage;
 import io.faultline.ui.advisor.record.RecordView;
 import io.faultline.ui.flows.SimulatedBrowser;
+import io.faultline.ui.workshop.summary.ExemptionDialog;
 import io.faultline.workbench.library.Labs;
 import java.math.BigDecimal;
 import java.time.InstantSource;
@@ -93,6 +94,7 @@ class ServerPolicyFlowTest extends FlowFixture {
             assertThat(browser.press("Edit policy").texts(".server-policy").getFirst())
                     .contains("Group standard", "N+2");
             assertThat(spareHosts(browser.fill("Spare hosts", "N+1"))).contains(2);
+            assertThat(browser.texts(".server-policy .isolated").getFirst()).contains("N+1");
             assertThat(spareHosts(browser.fill("Spare hosts", "N+3"))).contains(3);
             assertThat(state(browser).inputs().given().policy().oldestWindows())
                     .as("stored")
@@ -110,8 +112,12 @@ class ServerPolicyFlowTest extends FlowFixture {
                 .press("Show the entry");
         assertThat(state(browser).inputs().scenario().exemptions()).isEmpty();
 
-        restartWith(Optional.of(STANDARD + "off:\n" + browser.texts("pre").getLast()));
-        assertThat(advisor(SCENARIO, FlowStep.TODAY).texts(".compliance-cell")).contains("Waived: 2022");
+        restartWith(Optional.of(STANDARD + browser.texts("pre").getLast().replace("off: ", "off:\n")));
+        SimulatedBrowser later = advisor(SCENARIO, FlowStep.TODAY);
+        assertThat(later.texts(".compliance-cell")).contains("Waived: 2022");
+        assertThat(later.press("Edit policy").texts(".server-policy").getFirst())
+                .contains("It's planned: #12");
+        act(later, state -> assertThat(ExemptionDialog.enable(state, "DPO-005")).isPresent());
     }
 
     @Test

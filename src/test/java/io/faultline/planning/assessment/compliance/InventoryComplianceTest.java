@@ -1,0 +1,102 @@
+package io.faultline.planning.assessment.compliance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+/// Limits that depend on single volumes and VMs of an inventory.
+
+import io.faultline.advisor.Advisor;
+import io.faultline.advisor.Holdings;
+import io.faultline.planning.assessment.current.CurrentCompliance;
+import io.faultline.planning.design.DesignVolume;
+import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.TestInventories;
+import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.inventory.InventoryCluster;
+import io.faultline.planning.inventory.InventorySource;
+import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.InventoryVolume;
+import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.compliance.ComplianceRow;
+import io.faultline.planning.result.compliance.ComplianceState;
+import io.faultline.planning.search.Assessor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@NullMarked
+class InventoryComplianceTest {
+    private static final long GB = 1L << 30;
+    private static final Assessor RULES = new Assessor(Advisor.shipped());
+
+    private static InventoryVm vm(String name, long gigabytes, String volume, boolean clustered, int priority) {
+        return new InventoryVm(
+                name,
+                "hv1",
+                "Prod",
+                InventoryVm.Status.RUNNING,
+                8 * GB,
+                2,
+                new InventoryVm.Disks(gigabytes * GB, null, gigabytes * GB, volume),
+                null,
+                "",
+                new InventoryVm.Settings(clustered, priority, null, List.of(), List.of(), "", null));
+    }
+
+    /// Returns three hosts with the volumes V1 and V2 of 1,000 GB each.
+    private static Environment environment(String policy, InventoryVm... vms) {
+        var inventory = new Inventory(
+                InventorySource.COLLECTOR,
+                List.of(new InventoryCluster("Prod", Holdings.UNKNOWN, false, Map.of(), "")),
+                IntStream.range(0, 3)
+                        .mapToObj(host -> TestInventories.host("hv" + host, "Prod", 256))
+                        .toList(),
+                List.of(vms),
+                Stream.of("V1", "V2")
+                        .map(name -> new InventoryVolume(name, "Prod", 1_000 * GB, null, InventoryVolume.Kind.SHARED))
+                        .toList(),
+                List.of());
+        return TestInventories.environment(
+                inventory,
+                "needs: { unplannedHostFailure: yes }\nhave: { windows: 2025, witness: yes }\npolicy: { " + policy
+                        + " }");
+    }
+
+    private static ComplianceRow today(Environment environment, String key) {
+        return CurrentCompliance.of(environment, Optional.of(2_000 * GB), RULES)
+                .find(key)
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"800, COMPLIES, 20% free, false", "801, VIOLATES, 19% free, true"})
+    void theFullestVolumeDecidesAndADesignExtendsIt(
+            long gigabytes, ComplianceState state, String actual, boolean extended) {
+        Environment environment =
+                environment("headroomPercent: 20", vm("a", gigabytes, "V1", true, 2000), vm("b", 10, "V2", true, 2000));
+
+        ComplianceRow row = today(environment, "storageHeadroom");
+        assertThat(row).extracting(ComplianceRow::state, ComplianceRow::actual).containsExactly(state, actual);
+        assertThat(row.detail()).contains("V1");
+
+        DesignResult design = RULES.assess(environment.scenario()).recommended();
+        assertThat(design.compliance().find("storageHeadroom").orElseThrow().state())
+                .isEqualTo(ComplianceState.COMPLIES);
+        assertThat(design.design().volumes().stream()
+                        .map(DesignVolume::sizeBytes)
+                        .anyMatch(size -> size > 1_000 * GB))
+                .isEqualTo(extended);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2000, COMPLIES", "true, 1000, COMPLIES", "true, 0, VIOLATES", "false, 2000, VIOLATES"})
+    void spareHostsAreOfNoUseToAVmThatIsNotRestarted(boolean clustered, int priority, ComplianceState state) {
+        Environment environment =
+                environment("spareHosts: 1", vm("a", 10, "V1", true, 2000), vm("b", 10, "V2", clustered, priority));
+
+        assertThat(today(environment, "spareHosts").state()).isEqualTo(state);
+    }
+}
