@@ -41,6 +41,7 @@
             "planning.simulation",
             "planning.simulation :: sweep",
             "planning.runbook",
+            "planning.workshop",
             "planning.whatif",
             "planning.whatif :: *",
             "planning.report",

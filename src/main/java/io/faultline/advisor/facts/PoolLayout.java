@@ -1,6 +1,7 @@
 package io.faultline.advisor.facts;
 
 import io.faultline.advisor.figure.Figure;
+import io.faultline.spaces.Resiliency;
 
 /// The servers, drives and resiliency of a Storage Spaces Direct pool.
 ///
@@ -21,4 +22,22 @@ public record PoolLayout(
         @Figure("Most servers for this resiliency") int maximumServers,
         @Figure("Nested resiliency") boolean nested,
         @Figure("Server failures that volumes tolerate") int toleratedServers)
-        implements DesignFact {}
+        implements DesignFact {
+
+    /// Returns the same pool for its volumes of another resiliency.
+    public PoolLayout with(Resiliency type) {
+        return new PoolLayout(
+                servers,
+                primaryNodes,
+                secondaryNodes,
+                capacityDrives,
+                hardDisks,
+                cacheDrives,
+                cacheMemoryBytes,
+                type.toString(),
+                type.minimumServers(),
+                type.maximumServers(),
+                type.isNested(),
+                type.toleratedServers());
+    }
+}

@@ -5,7 +5,7 @@ import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.PolicyText;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.cli.Answers;
-import io.faultline.planning.assessment.compliance.StandardPolicy;
+import io.faultline.planning.workshop.StandardPolicy;
 import io.faultline.source.Problem;
 import io.faultline.source.RetiredKeys;
 import io.faultline.source.Yaml;

@@ -11,6 +11,7 @@ import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.inventory.InventoryCluster;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.inventory.InventoryVolume;
 import io.faultline.planning.result.current.MigrationMatrix;
 import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -38,6 +39,7 @@ public record Environment(
         InventorySource source,
         InventoryCluster cluster,
         List<EnvironmentHost> hosts,
+        List<InventoryVolume> volumes,
         InfrastructureDesign current,
         List<PlacedVm> placedVms,
         List<OmittedVm> omitted,

@@ -124,6 +124,7 @@ final class EnvironmentBuilder {
                 inventory.source(),
                 cluster,
                 hosts,
+                storage.sizedVolumes(),
                 current,
                 List.copyOf(placed),
                 List.copyOf(vms.omitted),

@@ -107,6 +107,13 @@ final class StorageResolver {
                         .reduce(Long::sum);
     }
 
+    /// Returns the cluster's shared volumes whose usable size is known.
+    List<InventoryVolume> sizedVolumes() {
+        return ownVolumes().stream()
+                .filter(volume -> Objects.requireNonNullElse(volume.sizeBytes(), 0L) > 0 && !isVsan(volume))
+                .toList();
+    }
+
     private boolean isVsan(InventoryVolume volume) {
         return vmware && volume.kind() == InventoryVolume.Kind.POOLED;
     }

@@ -3,7 +3,6 @@ package io.faultline.planning.workshop;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.inventory.InventoryJson;
 import io.faultline.stored.StoredScenarios;

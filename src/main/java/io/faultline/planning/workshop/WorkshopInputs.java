@@ -4,7 +4,6 @@ import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.advisor.architecture.StandardArchitecture;
-import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;

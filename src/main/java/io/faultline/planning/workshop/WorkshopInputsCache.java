@@ -2,7 +2,6 @@ package io.faultline.planning.workshop;
 
 import io.faultline.advisor.ProductLimits;
 import io.faultline.coordination.ChangeFeed;
-import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.workshop.WorkshopRepository.Header;
 import java.time.LocalDate;

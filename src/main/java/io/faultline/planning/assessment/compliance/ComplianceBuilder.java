@@ -8,6 +8,7 @@ import io.faultline.advisor.facts.CurrentStateFact.VolumeSpace;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignPolicy;
 import io.faultline.advisor.facts.PoolCapacity;
+import io.faultline.advisor.facts.PoolLayout;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.facts.VmRestriction;
 import io.faultline.advisor.facts.WindowsSupport;
@@ -73,6 +74,13 @@ public final class ComplianceBuilder {
                 || customRules(rules).findAny().isPresent();
     }
 
+    /// Returns whether a rule decides one of the limits that a policy sets.
+    public static boolean decidesLimit(String rule, OrganizationPolicy policy) {
+        return Stream.of(PolicyLimit.values())
+                .anyMatch(limit ->
+                        limit.rules().contains(rule) && limit.required(policy).isPresent());
+    }
+
     /// Returns the compliance with the policy of the subject's scenario.
     public static PolicyCompliance build(ComplianceSubject subject, DesignRuleRunner rules) {
         return hasLimits(subject.design().scenario().policy(), rules)
@@ -98,7 +106,9 @@ public final class ComplianceBuilder {
 
     private List<DesignFact> factsUnder(OrganizationPolicy limits) {
         var context = new CheckContext(design.withScenario(design.scenario().withPolicy(limits)), rules.limits());
-        boolean volumesSized = subject.otherFacts().stream().anyMatch(VolumeSpace.class::isInstance);
+        boolean volumesSized = subject.otherFacts().stream()
+                .anyMatch(fact ->
+                        fact instanceof VolumeSpace space && space.volume().isEmpty());
         // An existing second site is another cluster, which has its own version.
         Predicate<DesignFact> irrelevant = fact -> (fact instanceof PoolCapacity && volumesSized)
                 || (subject.existing() && fact instanceof WindowsSupport support && support.secondSite());
@@ -119,6 +129,20 @@ public final class ComplianceBuilder {
         });
     }
 
+    /// A design has one resiliency, but the volumes of an inventory can each have their own.
+    private List<RuleResult> resultsFor(PolicyLimit limit) {
+        if (limit != PolicyLimit.RESILIENCY_TYPE || subject.mixedResiliency().isEmpty()) {
+            return resultsUnder(limit.isolate(policy));
+        }
+        return rules.check(
+                facts.stream()
+                        .flatMap(fact -> fact instanceof PoolLayout pool
+                                ? subject.mixedResiliency().stream().map(pool::with)
+                                : Stream.of(fact))
+                        .toList(),
+                List.of());
+    }
+
     private List<LimitResult> judge(List<RuleResult> results, Predicate<RuleResult> selected) {
         return results.stream()
                 .filter(selected)
@@ -127,14 +151,13 @@ public final class ComplianceBuilder {
     }
 
     private ComplianceRow row(PolicyLimit limit, String required) {
-        List<LimitResult> results =
-                judge(resultsUnder(limit.isolate(policy)), result -> limit.covers(result, policy)).stream()
-                        .map(result -> switch (limit) {
-                            case SITE_CAPACITY -> result.forPartialReplication(facts);
-                            case WITNESS_TYPE -> result.forWitnessType();
-                            default -> result;
-                        })
-                        .toList();
+        List<LimitResult> results = judge(resultsFor(limit), result -> limit.covers(result, policy)).stream()
+                .map(result -> switch (limit) {
+                    case SITE_CAPACITY -> result.forPartialReplication(facts);
+                    case WITNESS_TYPE -> result.forWitnessType();
+                    default -> result;
+                })
+                .toList();
         Optional<LimitResult> worst = results.stream().max(WORST_LAST);
         String ownRule = limit.rules().getFirst();
         Optional<String> unreported = unreportedFigure(limit, worst);

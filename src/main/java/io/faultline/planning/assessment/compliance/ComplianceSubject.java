@@ -1,5 +1,6 @@
 package io.faultline.planning.assessment.compliance;
 
+import io.faultline.advisor.ActualLayout.ActualVolume;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
@@ -11,6 +12,7 @@ import io.faultline.planning.design.StorageDemand;
 import io.faultline.planning.design.StorageLayout;
 import io.faultline.planning.design.Topology;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.spaces.Resiliency;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,6 +46,16 @@ public record ComplianceSubject(
         List<DesignFact> facts = Stream.<DesignFact>concat(Stream.of(failover), volumeSpace(design).stream())
                 .toList();
         return new ComplianceSubject(design, false, facts, true, true, changes);
+    }
+
+    /// Returns the resiliency types of an inventory's volumes if they differ, and otherwise none.
+    List<Resiliency> mixedResiliency() {
+        List<Resiliency> types = design.storage().listed().stream()
+                .filter(ActualVolume::kept)
+                .flatMap(volume -> volume.resiliency().stream())
+                .distinct()
+                .toList();
+        return types.size() > 1 ? types : List.of();
     }
 
     /// Returns the space on a new array, or on the volumes of an inventory once they are extended.

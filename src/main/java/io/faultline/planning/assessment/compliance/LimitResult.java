@@ -78,7 +78,9 @@ record LimitResult(RuleResult result, ComplianceState state, String missing, Str
         boolean judgesResiliency =
                 result.outcome() != CheckOutcome.FAILED || result.remedy() == Remedy.CHANGE_RESILIENCY;
         boolean readsResiliency = result.matched(PoolLayout.class).isPresent()
-                && !PolicyLimit.S2D_NODES.rules().contains(result.rule());
+                && !PolicyLimit.S2D_NODES.rules().contains(result.rule())
+                && !(PolicyLimit.RESILIENCY_TYPE.rules().contains(result.rule())
+                        && !subject.mixedResiliency().isEmpty());
         return poolExists
                         && readsResiliency
                         && judgesResiliency

@@ -4,6 +4,7 @@ import io.faultline.advisor.Demand;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.facts.CurrentStateFact.VolumeSpace;
 import io.faultline.advisor.facts.DesignFact;
 import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.assessment.compliance.ComplianceBuilder;
@@ -41,12 +42,14 @@ public final class CurrentCompliance {
             return PolicyCompliance.NONE;
         }
         List<DesignFact> others = new ArrayList<>(List.of(facts.hostFailover()));
-        facts.volumeSpace().filter(_ -> !facts.hasStatedPool()).ifPresent(all -> {
-            others.add(all);
-            facts.fullestVolume()
-                    .filter(one -> one.freePercent() < all.freePercent())
-                    .ifPresent(others::add);
-        });
+        Optional<VolumeSpace> all = facts.volumeSpace().filter(_ -> !facts.hasStatedPool());
+        all.ifPresent(others::add);
+        // One volume can show a shortage, but not that the others have none.
+        int headroom = facts.design.scenario().policy().headroomPercent().orElse(0);
+        facts.fullestVolume()
+                .filter(one ->
+                        one.freePercent() < all.map(VolumeSpace::freePercent).orElse((double) headroom))
+                .ifPresent(others::add);
         boolean layoutKnown = facts.failover() == Told.NO
                 || (facts.failover() == Told.YES && !facts.storage().isEmpty());
         boolean replicationKnown = facts.isFrom(InventorySource.COLLECTOR) || facts.have.secondSite() == Told.NO;

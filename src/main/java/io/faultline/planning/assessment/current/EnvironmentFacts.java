@@ -14,7 +14,6 @@ import static io.faultline.advisor.ScenarioField.VM_STORAGE;
 import static io.faultline.advisor.ScenarioField.WITNESS;
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
-import io.faultline.advisor.ActualLayout.ActualVolume;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
@@ -43,7 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What an inventory or a typed scenario states about the present environment, as opposed to what a design assumes.
 final class EnvironmentFacts {
@@ -185,28 +184,44 @@ final class EnvironmentFacts {
                 && have.has(CAPACITY_DRIVE_SIZE);
     }
 
-    /// Returns the provisioned share of the shared volumes, if their size and that of the disks are known.
+    /// Returns the provisioned share of the shared volumes, including replicas, if the sizes are known.
     Optional<VolumeSpace> volumeSpace() {
         long disks = have.get(VM_STORAGE).orElse(0L);
-        return volumeBytes.filter(size -> size > 0 && disks > 0).map(size -> VolumeSpace.of("", size, disks));
+        long replicas = omittedVms()
+                .filter(vm -> vm.status() == InventoryVm.Status.REPLICA)
+                .mapToLong(EnvironmentFacts::diskBytes)
+                .sum();
+        return volumeBytes
+                .filter(size -> size > 0 && (disks > 0 || (vms.isEmpty() && replicas > 0)))
+                .map(size -> VolumeSpace.of("", size, disks + replicas));
     }
 
     /// Returns the volume with the least free space. An inventory names only the volume of each VM's first disk, so
     /// VMs that may have others are not counted.
     Optional<VolumeSpace> fullestVolume() {
-        Map<Integer, Long> provisioned = vms.stream()
-                .filter(vm -> vm.simulated().settings().volume() >= 0 && hasOneDisk(vm.source()))
-                .collect(Collectors.groupingBy(
-                        vm -> vm.simulated().settings().volume(),
-                        TreeMap::new,
-                        Collectors.summingLong(vm ->
-                                Objects.requireNonNullElse(vm.source().disks().provisionedBytes(), 0L))));
-        List<ActualVolume> listed = design.storage().listed();
-        return provisioned.keySet().stream()
-                .filter(index -> index < listed.size() && listed.get(index).listedBytes() > 0)
-                .map(index -> VolumeSpace.of(
-                        listed.get(index).name(), listed.get(index).listedBytes(), provisioned.getOrDefault(index, 0L)))
+        Map<String, Long> provisioned = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Stream.concat(vms.stream().map(PlacedVm::source), omittedVms())
+                .distinct()
+                .filter(EnvironmentFacts::hasOneDisk)
+                .forEach(vm -> provisioned.merge(vm.disks().volume(), diskBytes(vm), Long::sum));
+        return imported.stream()
+                .flatMap(environment -> environment.volumes().stream())
+                .map(volume -> VolumeSpace.of(
+                        volume.name(),
+                        Objects.requireNonNull(volume.sizeBytes()),
+                        provisioned.getOrDefault(volume.name(), 0L)))
                 .min(Comparator.comparingDouble(VolumeSpace::freePercent));
+    }
+
+    private Stream<InventoryVm> omittedVms() {
+        return imported.stream()
+                .flatMap(environment -> environment.omitted().stream())
+                .map(Environment.OmittedVm::source)
+                .filter(vm -> vm.status() != InventoryVm.Status.RUNNING);
+    }
+
+    private static long diskBytes(InventoryVm vm) {
+        return Objects.requireNonNullElse(vm.disks().provisionedBytes(), 0L);
     }
 
     private static boolean hasOneDisk(InventoryVm vm) {

@@ -1,10 +1,10 @@
 package io.faultline.planning.workshop.link;
 
-import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.EarlierDesignReport;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.simulation.DesignProof;
+import io.faultline.planning.workshop.StandardPolicy;
 import io.faultline.planning.workshop.analysis.DesignChoices;
 import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
 import java.time.LocalDate;

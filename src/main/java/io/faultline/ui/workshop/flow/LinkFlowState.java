@@ -4,7 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.router.QueryParameters;
 import io.faultline.advisor.Scenario;
-import io.faultline.planning.assessment.compliance.StandardPolicy;
+import io.faultline.planning.workshop.StandardPolicy;
 import io.faultline.planning.workshop.WhatIfSelection;
 import io.faultline.planning.workshop.WorkshopInputs;
 import io.faultline.planning.workshop.WorkshopRefusedException;

@@ -2,6 +2,8 @@ package io.faultline.ui.workshop.requirements;
 
 import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.ListItem;
@@ -22,8 +24,8 @@ import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.format.ScenarioText;
 import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.Witness;
-import io.faultline.planning.assessment.compliance.StandardPolicy;
 import io.faultline.planning.result.verdict.ScenarioTerms;
+import io.faultline.planning.workshop.StandardPolicy;
 import io.faultline.planning.workshop.edit.PolicyProperties;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
 import io.faultline.source.Problem;
@@ -115,7 +117,7 @@ public final class PolicyDialog {
                 binder.checkbox("Allow cloud services", PolicyProperties.ALLOW_CLOUD),
                 binder.checkbox("Require a supported Windows Server", PolicyProperties.REQUIRE_SUPPORT),
                 binder.checkboxes(
-                        "Allowed witness types (select none to allow any)",
+                        "Allowed types, if there is a witness (select none to allow any)",
                         PolicyProperties.WITNESS_TYPES,
                         List.of(Witness.Kind.values()),
                         WITNESS_KIND.type().formatter()),
@@ -152,7 +154,11 @@ public final class PolicyDialog {
                         new H3("Required protection"),
                         situations(),
                         new H3("Platform and architectures"),
-                        types)
+                        types,
+                        new Paragraph(
+                                new Span("For any other standard, "),
+                                new Anchor("/help/rules/design-rules", "write a design rule", AnchorTarget.BLANK),
+                                new Span(".")))
                 .wide()
                 .open();
     }

@@ -18,6 +18,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.search.Assessor;
+import io.faultline.spaces.Resiliency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +34,16 @@ class InventoryComplianceTest {
     private static final Assessor RULES = new Assessor(Advisor.shipped());
 
     private static InventoryVm vm(String name, long gigabytes, String volume, boolean clustered, int priority) {
+        return vm(name, gigabytes, volume, clustered, priority, InventoryVm.Status.RUNNING);
+    }
+
+    private static InventoryVm vm(
+            String name, long gigabytes, String volume, boolean clustered, int priority, InventoryVm.Status status) {
         return new InventoryVm(
                 name,
                 "hv1",
                 "Prod",
-                InventoryVm.Status.RUNNING,
+                status,
                 8 * GB,
                 2,
                 new InventoryVm.Disks(gigabytes * GB, null, gigabytes * GB, volume),
@@ -48,15 +54,25 @@ class InventoryComplianceTest {
 
     /// Returns three hosts with the volumes V1 and V2 of 1,000 GB each.
     private static Environment environment(String policy, InventoryVm... vms) {
+        return environment(policy, Map.of(), vms);
+    }
+
+    /// @param types of the volumes in a pool; none for shared storage
+    private static Environment environment(String policy, Map<String, Resiliency> types, InventoryVm... vms) {
         var inventory = new Inventory(
                 InventorySource.COLLECTOR,
-                List.of(new InventoryCluster("Prod", Holdings.UNKNOWN, false, Map.of(), "")),
+                List.of(new InventoryCluster("Prod", Holdings.UNKNOWN, !types.isEmpty(), Map.of(), "")),
                 IntStream.range(0, 3)
                         .mapToObj(host -> TestInventories.host("hv" + host, "Prod", 256))
                         .toList(),
                 List.of(vms),
                 Stream.of("V1", "V2")
-                        .map(name -> new InventoryVolume(name, "Prod", 1_000 * GB, null, InventoryVolume.Kind.SHARED))
+                        .map(name -> new InventoryVolume(
+                                name,
+                                "Prod",
+                                1_000 * GB,
+                                types.get(name),
+                                types.isEmpty() ? InventoryVolume.Kind.SHARED : InventoryVolume.Kind.POOLED))
                         .toList(),
                 List.of());
         return TestInventories.environment(
@@ -98,5 +114,27 @@ class InventoryComplianceTest {
                 environment("spareHosts: 1", vm("a", 10, "V1", true, 2000), vm("b", 10, "V2", clustered, priority));
 
         assertThat(today(environment, "spareHosts").state()).isEqualTo(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REPLICA, 700, COMPLIES", "REPLICA, 701, VIOLATES", "POWERED_OFF, 701, VIOLATES"})
+    void vmsThatDoNotRunFillAVolumeToo(InventoryVm.Status status, long gigabytes, ComplianceState state) {
+        Environment environment = environment(
+                "headroomPercent: 20", vm("a", 100, "V1", true, 2000), vm("b", gigabytes, "V1", true, 2000, status));
+
+        assertThat(today(environment, "storageHeadroom").state()).isEqualTo(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'threeWayMirror, twoWayMirror', COMPLIES", "threeWayMirror, VIOLATES", "twoWayMirror, VIOLATES"})
+    void eachVolumeOfAPoolHasItsOwnResiliencyAndSize(String allowed, ComplianceState state) {
+        Environment environment = environment(
+                "headroomPercent: 20, resiliencyTypes: [" + allowed + "]",
+                Map.of("V1", Resiliency.THREE_WAY_MIRROR, "V2", Resiliency.TWO_WAY_MIRROR),
+                vm("a", 990, "V1", true, 2000),
+                vm("b", 10, "V2", true, 2000));
+
+        assertThat(today(environment, "resiliencyTypes").state()).isEqualTo(state);
+        assertThat(today(environment, "storageHeadroom").state()).isEqualTo(ComplianceState.VIOLATES);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader;
 import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.planning.workshop.StandardPolicy;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.faultline.planning.assessment.compliance;
+package io.faultline.planning.workshop;
 
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
@@ -10,6 +10,7 @@ import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
 import io.faultline.advisor.history.RuleHistory;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.planning.assessment.compliance.ComplianceBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,13 +43,8 @@ public record StandardPolicy(PolicyFile file, RuleLibrary library) {
         return Stream.concat(Stream.of(id), RuleHistory.portedTo(id).stream())
                 .flatMap(rule -> library.find(rule).stream())
                 .filter(RuleFile::enforcesPolicy)
-                .anyMatch(rule -> library.customRules().containsKey(rule.id()) || decidesOwnLimit(rule.id()));
-    }
-
-    private boolean decidesOwnLimit(String rule) {
-        return Stream.of(PolicyLimit.values())
-                .anyMatch(limit ->
-                        limit.rules().contains(rule) && limit.required(policy()).isPresent());
+                .anyMatch(rule -> library.customRules().containsKey(rule.id())
+                        || ComplianceBuilder.decidesLimit(rule.id(), policy()));
     }
 
     /// Returns whether a scenario already has all limits of this policy, and no exception that it would refuse.
