@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What the rules say to a situation: what is right and why, and why not what was chosen. Each sentence has the id of
-/// its rule, which leads to the ground that it stands on.
+/// its rule, which links to the rule catalog.
 public final class RulesSay extends Section {
     private final Heading level;
 

@@ -205,7 +205,13 @@ class CourseFlowTest extends BrowserlessFlow {
                 .doesNotContain("Workshops", "Environments", "My grades");
         assertThat(learner.press("Menu").texts(".bar-menu a"))
                 .containsExactly(
-                        "My grades", "Environments", "Workshops", "What-if questions", "Simulation notes", "Glossary");
+                        "My grades",
+                        "Environments",
+                        "Workshops",
+                        "What-if questions",
+                        "Rule catalog",
+                        "Simulation notes",
+                        "Glossary");
     }
 
     private static String next(SimulatedBrowser browser) {

@@ -57,7 +57,7 @@ class SituationCardTest {
         assertThat(Screens.text(said)).contains("Hyper-V Replicayour choice").doesNotContain("Does not protect");
         assertThat(Screens.all(said, Anchor.class)).isNotEmpty().allSatisfy(rule -> {
             assertThat(rule.getText()).matches("D?[A-Z]{2}-\\d{3}");
-            assertThat(rule.getHref()).startsWith("https://");
+            assertThat(rule.getHref()).isEqualTo("/rules/" + rule.getText());
         });
         assertThat(Screens.text(new RulesSay(situation("river"), "", true, Heading.SECOND)))
                 .contains("Does not protect against")

@@ -117,7 +117,7 @@ class RecordAnswerTest {
                 .extracting(Anchor::getHref)
                 .containsExactly("/advisor?s="
                         + ScenarioLink.of(new Scenario("", SUBMITTED.demands(), SUBMITTED.have(), SUBMITTED.off()))
-                        + "&d=cheap");
+                        + "&d=cheap&lab=1");
         String pasted = "See /advisor/record?case=no-san&n=NOTES\nDecided by Ada Byron.";
         assertThat(blind(pasted).getElement().getOuterHTML()).doesNotContain("NOTES", "Byron");
     }
