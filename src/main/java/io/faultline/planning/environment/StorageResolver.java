@@ -86,8 +86,10 @@ final class StorageResolver {
 
     /// Returns the volumes, other than local ones, that are known to belong to these hosts.
     private List<InventoryVolume> ownVolumes() {
-        Set<String> used =
-                members.vms().stream().map(vm -> vm.source().disks().volume()).collect(Collectors.toSet());
+        Set<String> used = members.vms().stream()
+                .map(vm -> vm.source().disks())
+                .flatMap(disks -> Stream.concat(Stream.of(disks.volume()), disks.byVolume().keySet().stream()))
+                .collect(Collectors.toSet());
         boolean all = onlyCluster && used.stream().allMatch(String::isEmpty);
         return listed.values().stream()
                 .filter(volume -> !volume.cluster().isEmpty()

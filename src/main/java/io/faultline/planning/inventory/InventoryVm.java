@@ -1,8 +1,11 @@
 package io.faultline.planning.inventory;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A VM, template or placeholder. Texts are empty and numbers are null if unknown.
@@ -258,13 +261,25 @@ public record InventoryVm(
     ///
     /// @param provisionedBytes the sum of all disks
     /// @param volume           the datastore or Cluster Shared Volume of the first disk
+    /// @param byVolume         the provisioned bytes on each volume, if several disks are listed with their volumes
     public record Disks(
             @Nullable Long provisionedBytes,
             @Nullable Long usedBytes,
             @Nullable Long largestBytes,
-            String volume) {
-
+            String volume,
+            Map<String, Long> byVolume) {
         public static final Disks UNKNOWN = new Disks(null, null, null, "");
+
+        public Disks {
+            // Inventories that earlier releases stored lack this.
+            byVolume = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(byVolume, Map.of())));
+        }
+
+        /// Creates disks that are not listed one by one.
+        public Disks(
+                @Nullable Long provisionedBytes, @Nullable Long usedBytes, @Nullable Long largestBytes, String volume) {
+            this(provisionedBytes, usedBytes, largestBytes, volume, Map.of());
+        }
     }
 
     /// The availability settings of a VM.

@@ -161,6 +161,31 @@ class AuditCommandTest {
     }
 
     @Test
+    void aSecondDiskCountsOnItsOwnVolume() throws IOException {
+        Path export = Files.createDirectory(folder.resolve("rvtools"));
+        Files.writeString(export.resolve("RVTools_tabvInfo.csv"), """
+                VM,Powerstate,Template,CPUs,Memory,Provisioned MiB,Cluster,Host,Path
+                db,poweredOn,False,2,4096,1000,ESX,h1,[os] db/db.vmx
+                log,poweredOn,False,2,4096,10,ESX,h2,[data] log/log.vmx
+                """);
+        Files.writeString(export.resolve("RVTools_tabvDisk.csv"), """
+                VM,Powerstate,Template,Disk,Capacity MiB,Path
+                db,poweredOn,False,Hard disk 1,100,[os] db/db.vmdk
+                db,poweredOn,False,Hard disk 2,900,[data] db/db_1.vmdk
+                log,poweredOn,False,Hard disk 1,10,[data] log/log.vmdk
+                """);
+        Files.writeString(
+                export.resolve("RVTools_tabvDatastore.csv"),
+                "Name,Type,Capacity MiB,# Hosts\nos,VMFS,9000,2\ndata,VMFS,1000,2\n");
+        inventory = export.toString();
+
+        assertThat(states(audit("headroomPercent: 9", "--format", "json"), "storageHeadroom"))
+                .containsExactly("ESX complies");
+        assertThat(states(audit("headroomPercent: 10", "--format", "json"), "storageHeadroom"))
+                .containsExactly("ESX violates");
+    }
+
+    @Test
     void anAuditWithoutALimitIsRefused() throws IOException {
         assertThat(audit("name: Empty").code()).isEqualTo(2);
         assertThat(Ran.by("audit", inventory).code()).isEqualTo(2);
@@ -185,6 +210,23 @@ class AuditCommandTest {
         Ran both = Ran.by("audit", "--rules", several.toString(), "--format", "json", inventory);
         assertThat(states(both, "ORG-001")).containsExactly("PROD violates", "R&D Köln complies");
         assertThat(states(both, "ORG-002")).containsExactly("PROD complies", "R&D Köln complies");
+
+        Path withoutHosts = Files.writeString(folder.resolve("only-vms.csv"), "VM,Cluster,Memory (GB)\nweb,NEW,4\n");
+        Path nodes = Files.writeString(
+                folder.resolve("nodes.drl"),
+                first.substring(0, first.indexOf("advice.check"))
+                        + "advice.check( DesignTopic.POLICY, Affects.ALL ).pass( \"{nodes} nodes.\" );\nend\n");
+        assertThat(states(
+                        Ran.by(
+                                "audit",
+                                "--rules",
+                                nodes.toString(),
+                                "--format",
+                                "json",
+                                inventory,
+                                withoutHosts.toString()),
+                        "ORG-001"))
+                .containsExactly("PROD complies", "R&D Köln complies", "NEW unknown");
 
         Ran answer = audit("name: Own rules only", "--rules", rule.toString(), "--format", "json");
 

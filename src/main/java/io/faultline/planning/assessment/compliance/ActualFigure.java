@@ -32,7 +32,8 @@ final class ActualFigure {
     static String of(PolicyLimit limit, RuleResult result) {
         Optional<String> figure = switch (limit) {
             case SPARE_HOSTS -> Optional.empty();
-            case MEMORY_HEADROOM, CPU_HEADROOM, STORAGE_HEADROOM -> free(result);
+            case MEMORY_HEADROOM, CPU_HEADROOM -> free(result);
+            case STORAGE_HEADROOM -> free(result).map(free -> free + place(result));
             case VCPUS_PER_CORE -> ratio(result);
             case SITE_CAPACITY ->
                 isRatio(result)
@@ -90,6 +91,12 @@ final class ActualFigure {
 
     private static Optional<String> free(RuleResult result) {
         return freePercent(result).map(percent -> (long) Math.floor(Math.max(0, percent)) + "% free");
+    }
+
+    private static String place(RuleResult result) {
+        return result.matched(VolumeSpace.class)
+                .map(space -> space.volume().isEmpty() ? " in total" : " on " + space.volume())
+                .orElse("");
     }
 
     private static String resource(RuleResult result) {

@@ -188,8 +188,11 @@ public final class ComplianceBuilder {
     }
 
     private ComplianceRow row(RuleCard card) {
-        List<LimitResult> results =
-                judge(resultsUnder(policy), result -> result.rule().equals(card.id()));
+        List<LimitResult> results = judge(
+                        resultsUnder(policy), result -> result.rule().equals(card.id()))
+                .stream()
+                .map(result -> result.forAssumedHosts(subject))
+                .toList();
         Optional<LimitResult> worst = results.stream().max(Comparator.comparing(LimitResult::state));
         List<String> exceptionRules = objectingRules(results);
         return new ComplianceRow(
@@ -201,7 +204,8 @@ public final class ComplianceBuilder {
                 waive(worst.map(LimitResult::state).orElse(ComplianceState.NOT_APPLICABLE), exceptionRules),
                 worst.map(one -> one.missing().isEmpty() ? one.result().shortText() : missing(one.missing()))
                         .orElse(""),
-                worst.map(LimitResult::detail).orElse(""),
+                worst.map(LimitResult::detail)
+                        .orElse("The rule reported nothing. It does not apply, or the facts that it needs are absent."),
                 card.id(),
                 exceptionRules,
                 changesFor(List.of(card.id())));

@@ -35,12 +35,7 @@ record LimitResult(RuleResult result, ComplianceState state, String missing, Str
         }
         Optional<ScenarioField<?>> assumed = assumedFigure(result, subject, facts);
         if (assumed.isPresent()) {
-            String label = assumed.get().label();
-            return new LimitResult(
-                    result,
-                    ComplianceState.UNKNOWN,
-                    label,
-                    "The result depends on a value that is not specified: " + label + ".");
+            return lacking(result, assumed.get());
         }
         ComplianceState state =
                 result.outcome() == CheckOutcome.FAILED ? ComplianceState.VIOLATES : ComplianceState.COMPLIES;
@@ -87,6 +82,28 @@ record LimitResult(RuleResult result, ComplianceState state, String missing, Str
                         && !subject.design().values().isStated(ScenarioField.RESILIENCY)
                 ? Optional.of(ScenarioField.RESILIENCY)
                 : Optional.empty();
+    }
+
+    /// Returns the result of a custom rule as Unknown if it has counted hosts that an existing cluster is only assumed
+    /// to have.
+    LimitResult forAssumedHosts(ComplianceSubject subject) {
+        boolean countsHosts = result.firing().facts().stream()
+                .anyMatch(fact ->
+                        fact instanceof DesignLayout || fact instanceof QuorumVotes || fact instanceof PoolLayout);
+        return subject.existing()
+                        && countsHosts
+                        && state != ComplianceState.UNKNOWN
+                        && !subject.design().values().isStated(ScenarioField.HOSTS)
+                ? lacking(result, ScenarioField.HOSTS)
+                : this;
+    }
+
+    private static LimitResult lacking(RuleResult result, ScenarioField<?> field) {
+        return new LimitResult(
+                result,
+                ComplianceState.UNKNOWN,
+                field.label(),
+                "The result depends on a value that is not specified: " + field.label() + ".");
     }
 
     /// Returns the result as Not applicable without a witness. The allowed types do not require one.

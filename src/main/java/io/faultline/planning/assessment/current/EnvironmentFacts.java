@@ -196,14 +196,15 @@ final class EnvironmentFacts {
                 .map(size -> VolumeSpace.of("", size, disks + replicas));
     }
 
-    /// Returns the volume with the least free space. An inventory names only the volume of each VM's first disk, so
-    /// VMs that may have others are not counted.
+    /// Returns the volume with the least free space. Disks whose volume is not listed are not counted.
     Optional<VolumeSpace> fullestVolume() {
         Map<String, Long> provisioned = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Stream.concat(vms.stream().map(PlacedVm::source), omittedVms())
                 .distinct()
-                .filter(EnvironmentFacts::hasOneDisk)
-                .forEach(vm -> provisioned.merge(vm.disks().volume(), diskBytes(vm), Long::sum));
+                .map(vm -> hasOneDisk(vm)
+                        ? Map.of(vm.disks().volume(), diskBytes(vm))
+                        : vm.disks().byVolume())
+                .forEach(disks -> disks.forEach((volume, bytes) -> provisioned.merge(volume, bytes, Long::sum)));
         return imported.stream()
                 .flatMap(environment -> environment.volumes().stream())
                 .map(volume -> VolumeSpace.of(

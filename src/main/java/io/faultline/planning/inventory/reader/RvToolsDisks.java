@@ -109,7 +109,11 @@ final class RvToolsDisks {
         }
         var capacities = new SizeTotal();
         var used = new SizeTotal();
+        Map<String, Long> byVolume = new HashMap<>();
         for (Disk disk : disks) {
+            if (disks.size() > 1 && disk.capacity() != null && !disk.datastore().isEmpty()) {
+                byVolume.merge(disk.datastore(), disk.capacity(), Long::sum);
+            }
             capacities.add(disk.capacity());
             used.add(disk.used());
         }
@@ -117,6 +121,7 @@ final class RvToolsDisks {
                 capacities.sum(),
                 used.sum(),
                 capacities.largest(),
-                disks.getFirst().datastore());
+                disks.getFirst().datastore(),
+                byVolume);
     }
 }

@@ -314,7 +314,7 @@ final class VmwareVms {
                 vm.status(),
                 memory,
                 processors,
-                new InventoryVm.Disks(size, used, listed.largestBytes(), datastore),
+                new InventoryVm.Disks(size, used, listed.largestBytes(), datastore, listed.byVolume()),
                 SizeTotal.firstKnown(vm.writeBytesPerSecond(), rates.peak()),
                 vm.operatingSystem(),
                 settings,

@@ -25,6 +25,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.options.ArchitectureDiagram;
+import io.faultline.ui.workshop.policy.ViolationLine;
 import io.faultline.ui.workshop.summary.CapacityPane;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
 import io.faultline.ui.workshop.summary.CoverageNotes;
@@ -132,10 +133,7 @@ public final class DecisionStep extends StepPane {
                 .filter(one -> one.state() == VerdictState.UNKNOWN)
                 .forEach(one ->
                         conditions.add(StatusIcon.UNCHECKED.line(one.title() + " depends on an open question.")));
-        design.compliance()
-                .violation()
-                .filter(_ -> design.isBuilt())
-                .ifPresent(text -> conditions.add(StatusIcon.FAILED.line(text)));
+        ViolationLine.of(state, design).ifPresent(conditions::add);
         conditions.add(CoverageNotes.lines(state, design, state::selectedIndex));
         VerdictConditions all = VerdictConditions.of(design);
         all.texts().forEach(text -> conditions.add(StatusIcon.CONDITION.line(text)));

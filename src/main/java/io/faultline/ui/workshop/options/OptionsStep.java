@@ -14,14 +14,13 @@ import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.FlowStep;
 import io.faultline.ui.workshop.flow.SegmentedControl;
 import io.faultline.ui.workshop.flow.StepPane;
-import io.faultline.ui.workshop.policy.DesignComplianceDialog;
+import io.faultline.ui.workshop.policy.ViolationLine;
 import io.faultline.ui.workshop.price.PriceListDialog;
 import io.faultline.ui.workshop.summary.CoverageNotes;
 import io.faultline.ui.workshop.summary.UncheckedButton;
@@ -143,13 +142,7 @@ public final class OptionsStep extends StepPane {
                 .filter(result -> !result.problem().isEmpty())
                 .max(Comparator.comparing(RequirementSummary::state))
                 .ifPresent(worst -> problem.add(ProblemLine.of(state, selected, worst)));
-        if (selected.isBuilt()) {
-            selected.compliance()
-                    .violation()
-                    .ifPresent(text -> problem.add(StatusIcon.FAILED.line(
-                            new Span(text + " "),
-                            Controls.link("Show the limits", () -> new DesignComplianceDialog(state).open()))));
-        }
+        ViolationLine.of(state, selected).ifPresent(problem::add);
         problem.add(CoverageNotes.lines(state, selected, state::selectedIndex));
         new PriceList(designs, state.inputs().given().prices())
                 .cheaperThan(designs.getFirst())

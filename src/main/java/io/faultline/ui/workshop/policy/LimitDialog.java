@@ -3,12 +3,10 @@ package io.faultline.ui.workshop.policy;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.advisor.Need;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
-import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.rules.RuleDetails;
 import io.faultline.ui.workshop.Controls;
@@ -34,11 +32,6 @@ public final class LimitDialog extends FlowDialog {
         if (!row.changes().isEmpty()) {
             add(new Paragraph("This limit requires:"), Controls.list(row.changes()));
         }
-        Need.of(row.key())
-                .filter(need -> row.state() == ComplianceState.VIOLATES
-                        && !state.inputs().scenario().together().wanted().contains(need))
-                .ifPresent(need -> add(new Paragraph(
-                        "To get designs that cover it, select " + ScenarioTerms.title(need) + " under Requirements.")));
         if (row.state() == ComplianceState.WAIVED) {
             add(Controls.hint("The exception is listed under Edit policy."));
         }

@@ -88,7 +88,7 @@ class InventoryComplianceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"800, COMPLIES, 20% free, false", "801, VIOLATES, 19% free, true"})
+    @CsvSource({"800, COMPLIES, 20% free on V1, false", "801, VIOLATES, 19% free on V1, true"})
     void theFullestVolumeDecidesAndADesignExtendsIt(
             long gigabytes, ComplianceState state, String actual, boolean extended) {
         Environment environment =

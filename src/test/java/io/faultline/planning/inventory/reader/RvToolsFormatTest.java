@@ -17,6 +17,7 @@ import io.faultline.planning.inventory.InventoryVm.Disks;
 import io.faultline.planning.inventory.InventoryVm.Status;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,7 +101,9 @@ class RvToolsFormatTest {
 
         Inventory inventory = read(workbook("vDisk", disks, "vInfo", V_INFO, "vDatastore", datastores));
 
-        assertThat(inventory.vms().get(0).disks()).isEqualTo(new Disks(10_000 * MB, 10_000 * MB, 9_000 * MB, "fast"));
+        assertThat(inventory.vms().get(0).disks())
+                .isEqualTo(new Disks(
+                        10_000 * MB, 10_000 * MB, 9_000 * MB, "fast", Map.of("fast", 1_000 * MB, "slow", 9_000 * MB)));
         assertThat(inventory.vms().get(2).disks().largestBytes()).isEqualTo(50 * MB);
         assertThat(inventory.vms().get(2).settings().clustered()).isFalse();
         assertThat(inventory.vms().get(4).disks().provisionedBytes()).isEqualTo(70 * MB);

@@ -135,6 +135,15 @@ class ServerPolicyFlowTest extends FlowFixture {
     }
 
     @Test
+    void aRequiredSituationThatIsNotSelectedLeadsToTheRequirements() {
+        restartWith(Optional.of("format: faultline/policy/1\nneeds: { siteDisaster: { rpo: 5m } }"));
+        for (FlowStep step : List.of(FlowStep.OPTIONS, FlowStep.DECISION)) {
+            SimulatedBrowser browser = advisor(SCENARIO, step).press("Select Site failure under Requirements");
+            assertThat(state(browser).section()).isEqualTo(FlowStep.REQUIREMENTS.segment());
+        }
+    }
+
+    @Test
     void aRecordKeepsThePolicyThatItWasDecidedUnder() {
         SimulatedBrowser browser = advisor(SCENARIO, FlowStep.DECISION).press("Record the decision");
         awaitText(browser, "Group standard");

@@ -241,9 +241,12 @@ final class CollectedVms {
         }
         var sizes = new LongSummaryStatistics();
         var used = new LongSummaryStatistics();
+        Map<String, Long> byVolume = new TreeMap<>();
         for (CollectedObject disk : disks) {
             Optional<Long> size = disk.positive("sizeBytes");
             size.ifPresent(sizes::accept);
+            size.filter(_ -> disks.size() > 1)
+                    .ifPresent(bytes -> byVolume.merge(disk.text("volume"), bytes, Long::sum));
             // Metadata and checkpoints can make the files larger than the disk.
             disk.positive("fileBytes").ifPresent(bytes -> used.accept(Math.min(bytes, size.orElse(bytes))));
         }
@@ -252,6 +255,7 @@ final class CollectedVms {
                 complete ? sizes.getSum() : null,
                 used.getCount() == disks.size() ? used.getSum() : null,
                 complete ? sizes.getMax() : null,
-                disks.getFirst().text("volume"));
+                disks.getFirst().text("volume"),
+                byVolume);
     }
 }

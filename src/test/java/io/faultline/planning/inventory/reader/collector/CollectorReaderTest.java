@@ -19,6 +19,7 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.source.Yaml;
 import io.faultline.spaces.Resiliency;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,8 @@ class CollectorReaderTest {
                         true,
                         35));
         assertThat(vm(inventory, "LEDGER").disks())
-                .isEqualTo(new InventoryVm.Disks(600 * GB, 80 * GB, 500 * GB, "Fast"));
+                .isEqualTo(new InventoryVm.Disks(
+                        600 * GB, 80 * GB, 500 * GB, "Fast", Map.of("Fast", 100 * GB, "FastArchive", 500 * GB)));
         assertThat(vm(inventory, "ADDS-1").disks().usedBytes())
                 .as("with its checkpoint")
                 .isEqualTo(45 * GB);
