@@ -2,8 +2,6 @@ package io.faultline.advisor.library;
 
 import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Technology;
-/// The rules of a library by ID, each with its topic and technologies. A search reads cards, and the Drools
-/// source of shipped rules only, because that of a custom rule may be confidential.
 import io.faultline.advisor.facts.DesignTopic;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The rules of a library by ID, each with its topic and technologies. A search reads cards, and the Drools
+/// source of shipped rules only, because that of a custom rule may be confidential.
 public final class RuleCatalog {
     private static final Pattern DESIGN_TOPIC = Pattern.compile("DesignTopic\\.(\\w+)");
     private static final Map<String, String> FOLDER_TOPICS = Map.of(

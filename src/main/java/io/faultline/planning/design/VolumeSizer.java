@@ -89,8 +89,7 @@ final class VolumeSizer {
     }
 
     /// Keeps each listed size that holds its disks with growth and the policy's headroom, and sizes the others like new
-    /// volumes. VMs that are
-    /// off may be anywhere, so they count only if all volumes together have no room for them.
+    /// volumes. VMs that are off may be anywhere, so they count only if all volumes together have no room for them.
     private long[] extended() {
         List<ActualVolume> listed = layout.listed();
         long capacity = Math.max(

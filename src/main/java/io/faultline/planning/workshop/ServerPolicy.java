@@ -2,12 +2,12 @@ package io.faultline.planning.workshop;
 
 import io.faultline.account.person.PersonId;
 import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
-/// Decides whose advice the policy of `run --policy` applies to. Answer keys never ask for it.
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.library.Advisors;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
+/// Decides whose advice the policy of `run --policy` applies to. Answer keys never ask for it.
 @Component
 public final class ServerPolicy {
     private final Optional<PolicyFile> file;

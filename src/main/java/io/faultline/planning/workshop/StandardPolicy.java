@@ -4,9 +4,6 @@ import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader.PolicyFile;
-/// The policy file of `--policy`, which a scenario can tighten but not loosen.
-///
-/// @param library tells which rules enforce the file
 import io.faultline.advisor.history.RuleHistory;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
@@ -15,6 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The policy file of `--policy`, which a scenario can tighten but not loosen.
+///
+/// @param library tells which rules enforce the file
 public record StandardPolicy(PolicyFile file, RuleLibrary library) {
 
     /// Returns the scenario under this policy. It loses its date, with which it could revive an expired exception.

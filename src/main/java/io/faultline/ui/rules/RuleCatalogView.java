@@ -20,7 +20,6 @@ import com.vaadin.flow.router.HasDynamicTitle;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import io.faultline.advisor.Technology;
-/// Lists the server's rules, and shows the one that the address names.
 import io.faultline.advisor.history.RuleHistory;
 import io.faultline.advisor.library.RuleCatalog;
 import io.faultline.advisor.library.RuleCatalog.Entry;
@@ -38,6 +37,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Lists the server's rules, and shows the one that the address names.
 @Route(value = RuleCatalogView.ROUTE + "/:id?", layout = MainLayout.class)
 @StyleSheet("rule-catalog.css")
 @AnonymousAllowed

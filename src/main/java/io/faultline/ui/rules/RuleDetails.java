@@ -6,13 +6,13 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Pre;
 import io.faultline.advisor.RuleCard;
-/// Shows the parts of a rule.
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.ui.workshop.Controls;
 
+/// Shows the parts of a rule.
 public final class RuleDetails {
     private RuleDetails() {}
 

@@ -2,10 +2,10 @@ package io.faultline.ui.rules;
 
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
-/// Links rule IDs to the catalog.
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Span;
 
+/// Links rule IDs to the catalog.
 public final class RuleLinks {
     private RuleLinks() {}
 

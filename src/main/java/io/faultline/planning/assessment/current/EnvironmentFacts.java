@@ -188,7 +188,7 @@ final class EnvironmentFacts {
     Optional<VolumeSpace> volumeSpace() {
         long disks = have.get(VM_STORAGE).orElse(0L);
         long replicas = omittedVms()
-                .filter(vm -> vm.status() == InventoryVm.Status.REPLICA)
+                .filter(vm -> vm.status() == InventoryVm.Status.REPLICA && isOnSharedVolume(vm))
                 .mapToLong(EnvironmentFacts::diskBytes)
                 .sum();
         return volumeBytes
@@ -219,6 +219,12 @@ final class EnvironmentFacts {
                 .flatMap(environment -> environment.omitted().stream())
                 .map(Environment.OmittedVm::source)
                 .filter(vm -> vm.status() != InventoryVm.Status.RUNNING);
+    }
+
+    private boolean isOnSharedVolume(InventoryVm vm) {
+        return imported.stream()
+                .flatMap(environment -> environment.volumes().stream())
+                .anyMatch(volume -> volume.name().equalsIgnoreCase(vm.disks().volume()));
     }
 
     private static long diskBytes(InventoryVm vm) {

@@ -10,11 +10,11 @@ import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
-/// Says that a design violates the policy, and what to do about it.
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
 import java.util.Optional;
 
+/// Says that a design violates the policy, and what to do about it.
 public final class ViolationLine {
     private ViolationLine() {}
 

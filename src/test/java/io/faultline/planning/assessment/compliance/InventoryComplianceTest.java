@@ -1,7 +1,6 @@
 package io.faultline.planning.assessment.compliance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// Limits that depend on single volumes and VMs of an inventory.
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Holdings;
@@ -28,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// Limits that depend on single volumes and VMs of an inventory.
 @NullMarked
 class InventoryComplianceTest {
     private static final long GB = 1L << 30;

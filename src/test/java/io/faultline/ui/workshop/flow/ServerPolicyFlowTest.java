@@ -6,7 +6,6 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.format.OrganizationPolicyReader;
-/// The policy of `run --policy` in the Advisor, workshops, records and assignments.
 import io.faultline.course.Assignments;
 import io.faultline.course.assignments.AssignmentPlan;
 import io.faultline.course.assignments.AttemptRule;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
+/// The policy of `run --policy` in the Advisor, workshops, records and assignments.
 @NullMarked
 class ServerPolicyFlowTest extends FlowFixture {
     private static final String STANDARD = """
