@@ -88,7 +88,9 @@ class FinalExamFlowTest extends InstructorFlow {
                 .await(() ->
                         assertThat(learner.text()).contains("Reference design", "Open this customer in the Advisor"));
         String advisor = learner.attributes(".reference-design a", "href").getFirst();
-        assertThat(ScenarioLink.read(advisor.replace("/advisor?s=", "")).name()).startsWith("A ");
+        assertThat(ScenarioLink.read(advisor.replaceAll("/advisor\\?s=(.*)&lab=1", "$1"))
+                        .name())
+                .startsWith("A ");
 
         instructor.open(page);
         PersonId person = asInstructor(
