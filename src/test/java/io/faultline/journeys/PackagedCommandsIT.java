@@ -156,6 +156,20 @@ class PackagedCommandsIT {
     }
 
     @Test
+    void aServerStartsWithAValidPolicyOnly() throws Exception {
+        Path policy = Files.writeString(folder.resolve("policy.yaml"), "format: faultline/policy/1\nspareHost: 2\n");
+        String[] where = {"--data", data.toString()};
+
+        assertFails(run(where, "run", "--port", "0", "--policy", policy.toString()), "policy.yaml:2", "spareHosts");
+
+        Files.writeString(policy, "format: faultline/policy/1\nspareHosts: 2\n");
+        try (var server = FaultlineServer.on(data, "--policy", policy.toString())) {
+            assertThat(get(server.url() + "/actuator/health/readiness").statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
     void simulateAdviseAndLintAnswer() throws Exception {
         assertThat(run("simulate", EXAMPLES + "simulate.yaml").out())
                 .contains("\"event\":\"NodeIsolated\"", "\"state\":");

@@ -115,7 +115,13 @@ final class WhyDialog extends FlowDialog {
                     "flow-heading",
                     new Span(Phrases.list(
                             threshold.lost().stream().map(ScenarioTerms::title).toList())));
-            Scenario beyond = selection.withGivenDate(threshold.beyond());
+            // The link must not keep the limits of the server's policy after that file has changed.
+            Scenario given = state.inputs().given();
+            Scenario beyond = threshold
+                    .beyond()
+                    .withPolicy(given.policy())
+                    .withExemptions(given.exemptions())
+                    .withAssessmentDate(given.assessmentDate());
             // A link holds no inventory, and it would take a workshop's answers outside its access rules.
             if (state.workshop().isEmpty() && ScenarioLink.sizeError(beyond).isEmpty()) {
                 var link = new Anchor(
