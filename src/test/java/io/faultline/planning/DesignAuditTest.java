@@ -43,6 +43,7 @@ class DesignAuditTest {
         // frequency. The grown inventory of 8420981 has enough memory in total, but not for its largest VMs,
         // and the reverse holds for 9530932. The stretch cluster of 9530011 gets new storage at both sites.
         // The volumes of 10640804 have names but no sizes, and move to a replicated pool.
+        // The RTO of 12860595 needs more and smaller hosts, of which its second site then needs more too.
         LongStream.concat(
                         LongStream.rangeClosed(1, customers),
                         LongStream.of(
@@ -59,7 +60,8 @@ class DesignAuditTest {
                                 8_420_981,
                                 9_530_011,
                                 9_530_932,
-                                10_640_804))
+                                10_640_804,
+                                12_860_595))
                 .mapToObj(CustomerGenerator::draw)
                 .forEach(audit::check);
 

@@ -148,7 +148,16 @@ public final class HardwareSearch {
         for (SizeOptions<Integer> count : counts) {
             bounds = count.shrink(bounds, fewer -> accepted.test(size(fewer)));
         }
-        return Optional.of(size(bounds));
+        // More hosts can be smaller ones, and a second site of that model may then need more for its headroom.
+        HardwareOrder bounded = size(bounds);
+        return Optional.of(size(bounds.without(SECOND_SITE_HOSTS)))
+                .filter(open -> secondSiteHosts(open) > secondSiteHosts(bounded))
+                .filter(accepted)
+                .or(() -> Optional.of(bounded));
+    }
+
+    private static int secondSiteHosts(HardwareOrder order) {
+        return order.hardware().get(SECOND_SITE_HOSTS).orElse(0);
     }
 
     /// A site whose hosts are all new gets headroom, unless no number of hosts leaves it.
