@@ -21,10 +21,10 @@ class WorkGateArchitectureTest {
             "Thread\\s*(\\.|::)(ofVirtual|ofPlatform|startVirtualThread)|new (Thread|Semaphore|\\w*PoolExecutor)\\("
                     + "|Executors\\.|ForkJoinPool|\\.\\w+Async\\(|@Async|\\.parallel(Stream)?\\(");
 
-    private static final Pattern ENGINES =
-            Pattern.compile("new (Assessor|Proof|DesignSimulation|FailureSweep|RunbookRun|RehearsalCheck|ScriptPlayback"
+    private static final Pattern ENGINES = Pattern.compile(
+            "new (Assessor|RunningCluster|Proof|DesignSimulation|FailureSweep|RunbookRun|RehearsalCheck|ScriptPlayback"
                     + "|SandboxReplay|LintProcess)\\("
-                    + "|\\b(RunbookRun\\.complete|InventoryReader\\.(open|read)|ExerciseGenerator\\.\\w+|Breaker\\.of"
+                    + "|\\b(RunbookRun\\.complete|InventoryReader\\.(open|read)|ExerciseGenerator\\.\\w+"
                     + "|TryMeter\\.summarize|AnalysisSubject\\.current)\\(");
 
     @Test
@@ -64,12 +64,11 @@ class WorkGateArchitectureTest {
                 .containsExactlyInAnyOrder(
                         // It runs the design rules once, while a page is built.
                         "DesignCalculator",
-                        "FailureDetails",
                         "InventoryUploadPane",
                         "ProcessLinter",
                         "RecordedExercises",
                         "RehearsalSession",
-                        "ReviewButton",
+                        "StatusUpdater",
                         "RunbookSimulations",
                         "SandboxReplay",
                         "SandboxReplays",

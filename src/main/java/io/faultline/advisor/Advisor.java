@@ -9,6 +9,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.RuleResult;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.advisor.library.RuleLibrary;
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -153,10 +155,10 @@ public final class Advisor {
         return !option.technology().isFounding() && option.fit() != Option.Fit.NOT_ITS_JOB;
     }
 
-    /// What the rules find about a running fabric, the worst first.
-    public List<Finding> findings(FabricState state, SimTime now) {
+    /// What the rules find about some hosts of a running fabric, their clusters and all replication, the worst first.
+    public List<Finding> findings(FabricState state, SimTime now, Predicate<HostId> hosts) {
         List<Finding> findings = new ArrayList<>();
-        sort(compiled().judge(state, now), findings, new ArrayList<>());
+        sort(compiled().judge(state, now, hosts), findings, new ArrayList<>());
         return findings;
     }
 

@@ -1,7 +1,6 @@
 package io.faultline.advisor;
 
 import io.faultline.advisor.format.ScenarioReader;
-import io.faultline.fabric.state.FabricState;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
@@ -89,13 +88,6 @@ public record Scenario(
     /// From the text of a scenario file, or from what a form wrote in its place.
     public static Scenario of(String file, String text) {
         return ScenarioReader.read(file, text);
-    }
-
-    /// What a running fabric has. It is asked to survive planned work and the loss of a host if it has a cluster,
-    /// and to survive the loss of a site if it replicates VMs. Of several clusters each is
-    /// one, by its name; those that only take replicas are not.
-    public static List<Scenario> allOf(FabricState state, String name) {
-        return FabricScenario.all(state, name);
     }
 
     public Scenario withWorkloads(List<Workload> other) {

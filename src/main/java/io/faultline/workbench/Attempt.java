@@ -31,6 +31,7 @@ import io.faultline.workbench.model.Speed;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
+import io.faultline.workbench.model.UndoPoint;
 import io.faultline.workbench.tries.DeadEndAdvice;
 import io.faultline.workbench.view.LearnerView;
 import java.time.Duration;
@@ -356,6 +357,15 @@ public final class Attempt {
         return ifAccepted(live -> live.step(continuesWait, limit));
     }
 
+    /// Stops the clock of a sandbox and moves to a later time. A lab has deadlines, which only [#step] stops at.
+    ///
+    /// @param continuesWait as for [#step]
+    public CompletableFuture<Void> skipTo(boolean continuesWait, SimTime target) {
+        return play().isPresent()
+                ? CompletableFuture.failedFuture(new RestrictedException("Only a sandbox can skip ahead."))
+                : ifAccepted(live -> live.skipTo(continuesWait, target));
+    }
+
     /// Returns the moment to undo to if the instructions no longer lead to the goal of a task. It replays the attempt
     /// several times, on the calling thread.
     ///
@@ -372,6 +382,11 @@ public final class Attempt {
         return mine().wayBack()
                 .join()
                 .flatMap(search -> search.find(check, remaining, around.replay(), around.tasks(), checkpoint));
+    }
+
+    /// Returns what Undo can return to, the oldest first.
+    public CompletableFuture<List<UndoPoint>> undoPoints() {
+        return mine().undoPoints();
     }
 
     /// Returns whether a command or a wait has changed something that Undo could take back.

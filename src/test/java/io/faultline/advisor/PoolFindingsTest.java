@@ -2,7 +2,6 @@ package io.faultline.advisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.format.ScenarioText;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.fabric.DriveId;
 import io.faultline.fabric.cluster.Failback;
@@ -15,7 +14,6 @@ import io.faultline.fabric.command.PoolCommand.SetServerMaintenance;
 import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.fabric.storage.DriveUsage;
 import io.faultline.pool.DriveLoss;
-import io.faultline.spaces.Resiliency;
 import org.junit.jupiter.api.Test;
 
 /// What the review finds about the storage pool of a fabric.
@@ -34,24 +32,6 @@ class PoolFindingsTest {
     void aSoundPoolHasNothingToFind() {
         assertThat(Reviewed.of(Blueprint.read("pool.yaml", SOUND).state()).rules())
                 .noneMatch(rule -> rule.startsWith("PO-"));
-    }
-
-    @Test
-    void aFabricWithAPoolAsksForStorageWithoutASan() {
-        Scenario scenario = Scenario.allOf(Blueprint.read("pool.yaml", SOUND).state(), "Pool")
-                .getFirst();
-        assertThat(scenario.wanted()).contains(Need.NO_EXTERNAL_SAN);
-        assertThat(scenario.have().sharedStorage()).isEqualTo(Told.NO);
-        PoolPlan pool = scenario.have().pool();
-        assertThat(pool.capacityDrives()).isEqualTo(Answer.of(4));
-        assertThat(pool.capacityDriveSize()).isEqualTo(Answer.of(4L << 40));
-        assertThat(pool.cacheDrives()).isEqualTo(Answer.of(0));
-        assertThat(pool.cacheDriveSize().isKnown()).isFalse();
-        assertThat(pool.resiliency()).isEqualTo(Answer.of(Resiliency.THREE_WAY_MIRROR));
-        assertThat(pool.usableCapacity()).isEqualTo(Answer.of(4L << 40));
-        Advice advice = Advisor.shipped().review(scenario);
-        assertThat(advice.findings(Finding.About.CONTRADICTION)).isEmpty();
-        assertThat(Scenario.of("written", ScenarioText.of(scenario))).isEqualTo(scenario);
     }
 
     @Test

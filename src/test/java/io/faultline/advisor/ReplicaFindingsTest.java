@@ -2,9 +2,7 @@ package io.faultline.advisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.advisor.format.ScenarioText;
 import io.faultline.blueprint.Blueprint;
-import io.faultline.fabric.WindowsVersion;
 import io.faultline.fabric.command.OperatorCommand.StartVm;
 import io.faultline.fabric.command.ReplicationCommand.CompleteFailover;
 import io.faultline.fabric.command.ReplicationCommand.EnableReplication;
@@ -155,27 +153,6 @@ class ReplicaFindingsTest {
     }
 
     @Test
-    void aFabricThatReplicatesAsksForTheLossOfASite() {
-        Reviewed fabric = Reviewed.of(toACluster());
-        fabric.at(f -> new EnableReplication(
-                f.vm("SQL01"),
-                ReplicationSettings.to("Broker1", 443, ReplicationAuthentication.CERTIFICATE)
-                        .withPoints(4, 1)));
-        Scenario scenario = Scenario.allOf(fabric.story().state(), "Two towns").getFirst();
-        assertThat(scenario.wanted()).containsExactly(Need.SITE_DISASTER);
-        assertThat(scenario.have().hosts()).isEqualTo(Answer.of(1));
-        assertThat(scenario.have().secondSite()).isEqualTo(Told.YES);
-        assertThat(scenario.have().writes()).isEqualTo(Answer.of(1L << 20));
-        assertThat(scenario.have().betweenSites()).isEqualTo(Answer.of(500_000_000L));
-        Elsewhere there = scenario.have().elsewhere();
-        assertThat(there.roundTrip()).isEqualTo(Answer.of(Duration.ofMillis(12)));
-        assertThat(there.recoveryPoints()).isEqualTo(Answer.of(4));
-        assertThat(there.otherHosts()).isEqualTo(Answer.of(2));
-        assertThat(there.otherWindows()).isEqualTo(Answer.of(WindowsVersion.WS2022));
-        assertThat(Scenario.of("written", ScenarioText.of(scenario))).isEqualTo(scenario);
-    }
-
-    @Test
     void azureIsNoSecondSiteAndNobodysToSetUp() {
         Reviewed fabric = Reviewed.of(Blueprint.read("azure.yaml", """
                 windows: 2022
@@ -190,30 +167,6 @@ class ReplicaFindingsTest {
                                 .withPoints(4, 1)))
                 .after(f -> new StartInitialReplication(f.vm("SQL01"), null, false));
         assertThat(fabric.rules()).containsExactly("HR-065", "HR-079");
-
-        Scenario scenario =
-                Scenario.allOf(fabric.story().state(), "Out of town").getFirst();
-        Holdings have = scenario.have();
-        assertThat(scenario.wanted()).containsExactly(Need.SITE_DISASTER);
-        assertThat(have.azure()).isEqualTo(Told.YES);
-        assertThat(have.secondSite()).isEqualTo(Told.UNKNOWN);
-        assertThat(have.betweenSites().isKnown()).isFalse();
-        assertThat(have.guestBoot())
-                .isEqualTo(Answer.of(fabric.story()
-                        .state()
-                        .vm(fabric.vm("SQL01"))
-                        .spec()
-                        .guest()
-                        .boot()));
-        assertThat(have.elsewhere())
-                .isEqualTo(new Elsewhere(
-                        Answer.unknown(),
-                        Answer.unknown(),
-                        Answer.unknown(),
-                        Answer.unknown(),
-                        Answer.unknown(),
-                        Answer.unknown(),
-                        Told.UNKNOWN));
     }
 
     /// SQL01 and WEB01 on a host in the north, and a cluster in the south that takes replicas.

@@ -60,7 +60,7 @@ final class Reviewed {
 
     private List<Finding> findings() {
         return Advisor.shipped()
-                .findings(story.state(), story.simulation().now().plus(later));
+                .findings(story.state(), story.simulation().now().plus(later), _ -> true);
     }
 
     HostId host(String name) {

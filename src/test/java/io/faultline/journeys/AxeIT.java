@@ -104,15 +104,9 @@ class AxeIT extends Journey {
         page.getByText("No settings have been changed.").waitFor();
         check("the witness of a cluster");
         JoinIT.button(page, "Cancel").click();
-        JoinIT.openMenu(page);
-        JoinIT.button(page, "Check configuration").click();
-        page.getByText("Open this environment in the advisor").waitFor();
-        check("a fabric reviewed");
-        page.waitForPopup(() ->
-                        page.getByText("Open this environment in the advisor").click())
-                .locator(".option-card")
-                .first()
-                .waitFor();
+        page.locator(".resilience[aria-busy=false] [data-topic=hostFailure] summary")
+                .click();
+        check("what a cluster would survive");
         assertThat(found).isEmpty();
     }
 

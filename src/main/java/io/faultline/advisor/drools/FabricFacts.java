@@ -19,6 +19,7 @@ import io.faultline.quorum.QuorumArithmetic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Flattens a running fabric into facts, by the questions that fabric answers: votes, placement, processors, settings.
 final class FabricFacts {
@@ -32,10 +33,15 @@ final class FabricFacts {
         this.state = state;
     }
 
-    static List<Fact> of(FabricState state, SimTime now) {
+    /// @param selected the hosts whose clusters and switches are described
+    static List<Fact> of(FabricState state, SimTime now, Predicate<HostId> selected) {
         FabricFacts all = new FabricFacts(state);
-        state.clusters().forEach(all::cluster);
-        state.hosts().stream().filter(Host::isRunning).forEach(all::switches);
+        state.clusters().stream()
+                .filter(cluster -> cluster.nodes().stream().anyMatch(selected))
+                .forEach(all::cluster);
+        state.hosts().stream()
+                .filter(host -> host.isRunning() && selected.test(host.id()))
+                .forEach(all::switches);
         ReplicaFacts.add(state, now, all.facts);
         return all.facts;
     }

@@ -9,6 +9,7 @@ import io.faultline.advisor.facts.DesignFact;
 import io.faultline.advisor.facts.DesignLimits;
 import io.faultline.advisor.facts.DesignThresholds;
 import io.faultline.advisor.facts.RuleResult;
+import io.faultline.fabric.HostId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.Problem;
@@ -123,8 +124,8 @@ public final class RuleBase {
         return judge(facts(scenario), Set.copyOf(scenario.off()));
     }
 
-    public Judgement judge(FabricState state, SimTime now) {
-        return judge(FabricFacts.of(state, now), Set.of());
+    public Judgement judge(FabricState state, SimTime now, Predicate<HostId> hosts) {
+        return judge(FabricFacts.of(state, now, hosts), Set.of());
     }
 
     /// Runs the rules on the facts, adding [LibraryLimits] if it is missing.

@@ -6,6 +6,7 @@ import io.faultline.source.ProblemException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A rule as it lies in a library: its text, its card and its suite, side by side under one name.
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 /// @param card  read from the Markdown
 /// @param suite the YAML, read when it is asked for: a review needs none
 public record RuleFile(String path, String rule, RuleCard card, String suite) {
+    private static final Pattern AFFECTS = Pattern.compile("@affects\\(\\s*\"([^\"]*)\"\\s*\\)");
 
     private static final Pattern SUPERSEDED = Pattern.compile("@supersededBy\\(\"([^\"]+)\"\\)");
     private static final Pattern NAME = Pattern.compile("[a-z0-9]+/[a-z0-9]+(-[a-z0-9]+)*");
@@ -87,5 +89,11 @@ public record RuleFile(String path, String rule, RuleCard card, String suite) {
     /// Returns the design rule that decides this rule's subject, so that assessments ignore this one.
     public Optional<String> supersededBy() {
         return SUPERSEDED.matcher(rule).results().map(match -> match.group(1)).findFirst();
+    }
+
+    /// Returns the keys in its `@affects` annotation: the rows of a running cluster's status that it explains.
+    public List<String> affectedRows() {
+        Matcher annotation = AFFECTS.matcher(rule);
+        return annotation.find() ? List.of(annotation.group(1).strip().split("[,\\s]+")) : List.of();
     }
 }

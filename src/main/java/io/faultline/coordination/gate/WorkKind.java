@@ -25,7 +25,11 @@ public enum WorkKind {
 
     /// Takes milliseconds for a few nodes. A page cancels its run when the next failure is selected.
     WHAT_IF_SIMULATION("simulation", WorkLimits.of(2, 200, 6).withBudget(ofMinutes(1))),
-    FAILURE_SEARCH("simulation", WorkLimits.of(40, 0, 3).withBudget(ofMinutes(30))),
+    /// A refresh of the status beside a running cluster. Each page has one at a time.
+    CLUSTER_STATUS(
+            "assessment", WorkLimits.of(Math.max(2, processors() / 2), 500, 10).withBudget(ofMinutes(2))),
+    /// The failures of a cluster that is too large to simulate them with each refresh.
+    STATUS_SIMULATION("simulation", WorkLimits.of(2, 50, 3).withBudget(ofMinutes(30))),
     RUNBOOK("simulation", WorkLimits.of(6, 50, 3).withBudget(ofMinutes(30))),
     REHEARSAL_CHECK("check", WorkLimits.of(40, 50, 5).withBudget(ofMinutes(30))),
     FAST_FORWARD("fast-forward", WorkLimits.of(8, 50, 3)),

@@ -27,7 +27,7 @@ final class WorkMeters {
             List.of(
                     WorkKind.DESIGN_SIMULATION,
                     WorkKind.FAILURE_SWEEP,
-                    WorkKind.FAILURE_SEARCH,
+                    WorkKind.STATUS_SIMULATION,
                     WorkKind.RUNBOOK,
                     WorkKind.REHEARSAL_CHECK));
 

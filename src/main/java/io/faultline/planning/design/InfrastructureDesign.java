@@ -24,7 +24,6 @@ import io.faultline.planning.design.workload.WorkloadTotals;
 import io.faultline.quorum.QuorumPlan;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -216,37 +215,6 @@ public record InfrastructureDesign(
     /// @param hostsDown how many production hosts may be down at once
     public List<Integer> vmsAfterFailure(int hostsDown) {
         return VmPlacement.vmsAfterFailure(this, hostsDown);
-    }
-
-    /// Returns the design with one more host at the primary site, like the largest there and without VMs.
-    public InfrastructureDesign withSpareHost() {
-        DesignHost first = hosts.stream()
-                .filter(DesignHost::primarySite)
-                .max(Comparator.comparingLong(DesignHost::memoryBytes))
-                .orElseThrow();
-        return with(
-                new DesignHost(
-                        freeName("SPARE"),
-                        true,
-                        first.processor(),
-                        first.cores(),
-                        first.memoryBytes(),
-                        first.windows(),
-                        first.clusterNode(),
-                        first.clusterNode()),
-                groups);
-    }
-
-    /// Returns the design with one standalone host elsewhere, to which every VM is replicated.
-    public InfrastructureDesign withStandbyHost() {
-        DesignHost first = hosts.getFirst();
-        long memory = hosts.stream().mapToLong(DesignHost::memoryBytes).sum();
-        return with(
-                new DesignHost(
-                        freeName("DR"), false, first.processor(), first.cores(), memory, first.windows(), false, false),
-                groups.stream()
-                        .map(group -> group.withReplicaTarget(ReplicaTarget.SECONDARY_SITE))
-                        .toList());
     }
 
     private String freeName(String prefix) {

@@ -88,7 +88,7 @@ public record Environment(
         return today.need() == Need.SITE_DISASTER
                 && today.finalState() == VerdictState.NOT_MET
                 && today.technology().isEmpty()
-                && source != InventorySource.COLLECTOR
+                && !source.isComplete()
                 && placedVms.stream().allMatch(vm -> vm.source().replication() == null)
                 && scenario.have().secondSite() != Told.NO
                 && scenario.have().told(ScenarioField.COPIED_DISKS) == Told.UNKNOWN;

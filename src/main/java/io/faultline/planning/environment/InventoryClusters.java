@@ -29,7 +29,7 @@ public final class InventoryClusters {
 
     static final int MAX_NODES = 64;
 
-    private static final String UNNAMED = "No cluster name";
+    public static final String UNNAMED = "No cluster name";
 
     private final Inventory inventory;
     private final ProductLimits limits;

@@ -202,7 +202,7 @@ final class VmSelection {
     /// Earlier releases stored the collector's average in the place of the peak.
     Optional<Long> averageWrites(InventoryVm vm) {
         return Optional.ofNullable(vm.averageWriteBytesPerSecond())
-                .or(() -> Optional.ofNullable(source == InventorySource.COLLECTOR ? vm.writeBytesPerSecond() : null));
+                .or(() -> Optional.ofNullable(source.isComplete() ? vm.writeBytesPerSecond() : null));
     }
 
     private static @Nullable Long simulatedWrites(InventoryVm vm) {
@@ -245,7 +245,7 @@ final class VmSelection {
                 });
         for (int vm = 0; vm < vms.size(); vm++) {
             boolean peak = source(vm).writeSamples() != null
-                    || (source != InventorySource.COLLECTOR && source(vm).writeBytesPerSecond() != null);
+                    || (!source.isComplete() && source(vm).writeBytesPerSecond() != null);
             if (!peak && !ofTiers.containsKey(vm) && averageWrites(source(vm)).isPresent()) {
                 writes.markEstimated(vm, have.has(WRITES));
                 remarks.assume("The inventory has average write rates. They are simulated, and count only as a lower "

@@ -81,11 +81,6 @@ public final class FailureRun {
                 .orElseGet(this::state);
     }
 
-    /// Returns a runner for further failures in the environment as this run has left it.
-    FailureRunner afterwards() {
-        return runner.in(started().trial().after());
-    }
-
     /// Returns when the failure struck, from the start of the environment.
     Duration struckAfter() {
         return started().after();

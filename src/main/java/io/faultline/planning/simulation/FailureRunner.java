@@ -108,11 +108,6 @@ public final class FailureRunner {
         return new FailureRunner(assessed.design(), fabric, fabric.start());
     }
 
-    /// Returns a runner with the same operators for another running environment.
-    FailureRunner in(Snapshot<FabricState> running) {
-        return new FailureRunner(running, decision, longestRecovery);
-    }
-
     /// Returns the state before any failure.
     public FabricState initialState() {
         return initial;
@@ -129,21 +124,11 @@ public final class FailureRunner {
     /// @param losesSite whether operators start replicas before they force quorum
     public FailureRun failAtWorstMoment(String fault, boolean losesSite) {
         Duration after = healthy.state().replicas().current().isEmpty() ? WITHOUT_REPLICATION : WITH_REPLICATION;
-        return planForAllVms(after, OptionalInt.of(0), List.of(fault), losesSite);
-    }
-
-    /// Runs commands and waits at the start of the environment, watches all VMs, and returns the finished run.
-    FailureRun runNow(List<String> lines, boolean losesSite) {
-        return planForAllVms(Duration.ZERO, OptionalInt.empty(), lines, losesSite)
-                .finish();
-    }
-
-    private FailureRun planForAllVms(Duration after, OptionalInt peakRank, List<String> lines, boolean losesSite) {
         return plan(new Plan(
                 after,
-                peakRank,
+                OptionalInt.of(0),
                 _ -> true,
-                trial -> lines.forEach(trial::type),
+                trial -> trial.type(fault),
                 losesSite ? OnCall::afterSiteFailure : OnCall::lines,
                 FailureRunner::hasLostItsDisks));
     }
@@ -200,7 +185,7 @@ public final class FailureRunner {
     }
 
     /// Returns whether a VM's volume is lost, and it has no replica that is starting or could still be failed over to.
-    private static boolean hasLostItsDisks(FabricState state, VmId vm) {
+    static boolean hasLostItsDisks(FabricState state, VmId vm) {
         return state.vm(vm).spec().volumes().stream()
                         .anyMatch(volume -> state.volume(volume).trouble().lost())
                 && state.replicas()

@@ -25,7 +25,7 @@ import java.util.function.ToIntFunction;
 /// Causes the failure, or carries out the planned work, that a need stands for.
 final class FailureScript {
 
-    private static final Duration UPDATE_AND_RESTART = Duration.ofMinutes(11);
+    static final Duration UPDATE_AND_RESTART = Duration.ofMinutes(11);
 
     private final InfrastructureDesign design;
     private final Trial trial;

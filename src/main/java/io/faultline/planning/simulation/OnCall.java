@@ -27,15 +27,7 @@ final class OnCall {
     /// @param away VMs that do not answer
     /// @return nothing when there is nothing that they could do, or when it is better to wait
     static List<String> lines(FabricState state, List<VmId> away) {
-        List<String> lines = new ArrayList<>();
-        for (Cluster cluster : state.clusters()) {
-            List<HostId> left = cluster.nodes().stream()
-                    .filter(node -> state.host(node).isRunning())
-                    .toList();
-            if (!cluster.up() && !left.isEmpty()) {
-                lines.add("Start-ClusterNode -Name " + names(left) + " -FixQuorum");
-            }
-        }
+        List<String> lines = forceQuorum(state);
         state.hosts().stream()
                 .filter(host ->
                         host.isRunning() && host.node() != null && host.node().state() == NodeState.PAUSED)
@@ -48,6 +40,20 @@ final class OnCall {
     static List<String> afterSiteFailure(FabricState state, List<VmId> away) {
         List<String> failovers = failedOver(state, away);
         return failovers.isEmpty() ? lines(state, away) : failovers;
+    }
+
+    /// Returns the commands that start each stopped cluster on its remaining nodes.
+    static List<String> forceQuorum(FabricState state) {
+        List<String> lines = new ArrayList<>();
+        for (Cluster cluster : state.clusters()) {
+            List<HostId> left = cluster.nodes().stream()
+                    .filter(node -> state.host(node).isRunning())
+                    .toList();
+            if (!cluster.up() && !left.isEmpty()) {
+                lines.add("Start-ClusterNode -Name " + names(left) + " -FixQuorum");
+            }
+        }
+        return lines;
     }
 
     /// Its cluster is at it, or waits for its host.
@@ -69,7 +75,7 @@ final class OnCall {
                         .anyMatch(node -> state.host(node).isRunning());
     }
 
-    private static List<String> failedOver(FabricState state, List<VmId> away) {
+    static List<String> failedOver(FabricState state, List<VmId> away) {
         List<String> lines = new ArrayList<>();
         SequencedMap<HostId, List<String>> replicas = new LinkedHashMap<>();
         for (VmId vm : away) {

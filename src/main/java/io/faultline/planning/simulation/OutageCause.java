@@ -13,6 +13,7 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.fabric.vm.VmSpec;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.MissCause;
+import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.SimulatedMiss;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.units.Units;
@@ -102,12 +103,21 @@ public final class OutageCause {
         if (owners.isEmpty()) {
             return miss(vm, MissCause.NO_POSSIBLE_OWNER, "None of its possible owners is left.");
         }
-        if (!vm.holdsMemory() && owners.stream().noneMatch(node -> fits(vm, node))) {
+        List<String> paused = owners.stream()
+                .filter(node -> state.node(node).paused())
+                .map(HostId::name)
+                .toList();
+        if (!vm.holdsMemory()
+                && owners.stream().noneMatch(node -> !state.node(node).paused() && fits(vm, node))) {
             return miss(
                     vm,
                     MissCause.NO_MEMORY,
                     "No remaining " + (owners.size() < nodes.size() ? "possible owner" : "node") + " has "
-                            + Units.memory(vm.needs()) + " of free memory.");
+                            + Units.memory(vm.needs()) + " of free memory"
+                            + (paused.isEmpty()
+                                    ? "."
+                                    : " while " + Phrases.shortList(paused) + (paused.size() == 1 ? " is" : " are")
+                                            + " paused."));
         }
         return miss(vm, MissCause.NOT_RESTARTED, "The cluster did not restart it; its role is " + vm.role() + ".");
     }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What came of something that happened to a fabric.
 ///
@@ -38,11 +37,6 @@ public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line
         moments = List.copyOf(moments);
     }
 
-    /// By the time for which a VM was away, then by what was lost.
-    static final Comparator<Outcome> WORST_FIRST = Comparator.comparing((Outcome one) -> one.rto.orElse(FOR_EVER))
-            .thenComparing(Outcome::rpo)
-            .reversed();
-
     /// Returns the longest outage and the greatest data loss among some VMs.
     static Outcome worstOf(List<Services.Service> services, List<Line> done, List<Moment> moments) {
         Optional<Services.Service> worst = services.stream()
@@ -57,16 +51,5 @@ public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line
                         .orElse(Duration.ZERO),
                 done,
                 moments);
-    }
-
-    /// With what was there before: the worse of both, and all that was done.
-    Outcome after(Outcome earlier) {
-        Outcome worse = WORST_FIRST.compare(earlier, this) < 0 ? earlier : this;
-        return new Outcome(
-                worse.vm,
-                worse.rto,
-                rpo.compareTo(earlier.rpo) > 0 ? rpo : earlier.rpo,
-                Stream.concat(earlier.done.stream(), done.stream()).toList(),
-                Stream.concat(earlier.moments.stream(), moments.stream()).toList());
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.planning.simulation;
 
 import io.faultline.blueprint.ScriptLine;
 import io.faultline.console.Shell;
+import io.faultline.fabric.Refusal;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.command.Command;
 import io.faultline.fabric.event.Event;
@@ -138,6 +139,17 @@ final class Trial {
 
     FabricState state() {
         return run.state();
+    }
+
+    SimTime now() {
+        return run.now();
+    }
+
+    /// Runs a command, and returns why the environment refused it, if so.
+    Optional<Refusal> attempt(String command) {
+        long before = run.stage().history().count();
+        type(command);
+        return run.stage().refusals(before).stream().findFirst();
     }
 
     List<Services.Service> services() {

@@ -14,6 +14,7 @@
             "planning.environment :: migration",
             "planning.assessment :: *",
             "planning.search",
+            "planning.status",
             "planning.search :: sizing",
             "planning.whatif",
             "planning.simulation",

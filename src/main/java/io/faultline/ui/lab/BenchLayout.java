@@ -19,6 +19,7 @@ final class BenchLayout extends Div {
     private final Aside text = new Aside();
     private final Section map = new Section();
     private final BenchDock dock = new BenchDock();
+    private boolean hasStatus;
 
     BenchLayout() {
         addClassName("bench");
@@ -43,12 +44,19 @@ final class BenchLayout extends Div {
         text.add(part);
     }
 
-    /// Puts the sandbox's buttons below the instructions, which scroll in the remaining height.
-    void belowText(Component tools) {
-        var column = new Div(text.getChildren().toArray(Component[]::new));
+    /// Puts the sandbox's status above its suggestions, and its buttons below both. Only the buttons stay in view.
+    void aroundText(Component status, Component tools) {
+        var scrolling = new Div(status);
+        scrolling.add(text.getChildren().toList());
+        scrolling.addClassName("sandbox-scroll");
+        var column = new Div(scrolling, tools);
         column.addClassName("sandbox-column");
-        column.add(tools);
         text.add(column);
+        hasStatus = true;
+    }
+
+    boolean hasStatus() {
+        return hasStatus;
     }
 
     /// Adds messages above the map. A phone shows them above every pane.

@@ -17,6 +17,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.lab.Mode;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.workshop.RunbookRehearsals;
+import io.faultline.planning.workshop.SandboxAdvice;
 import io.faultline.planning.workshop.WorkshopSandboxes;
 import io.faultline.ui.authoring.RecordingBar;
 import io.faultline.ui.exam.ExamBanner;
@@ -25,6 +26,8 @@ import io.faultline.ui.lab.sandbox.RehearsalSession;
 import io.faultline.ui.lab.sandbox.RehearsalStorage;
 import io.faultline.ui.lab.sandbox.RunbookPane;
 import io.faultline.ui.lab.sandbox.SandboxTools;
+import io.faultline.ui.lab.status.ResiliencePanel;
+import io.faultline.ui.lab.status.StatusServices;
 import io.faultline.ui.lab.tour.TourPage;
 import io.faultline.ui.lab.tries.RetryDialogs;
 import io.faultline.ui.lab.tries.UndoButton;
@@ -61,7 +64,7 @@ import org.springframework.security.access.AccessDeniedException;
 public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicTitle, HasHead.WithMenu {
     private final Workbench workbench;
     private final SavedEnvironments environments;
-    private final Advisors advisors;
+    private final StatusServices status;
     private final Labs labs;
 
     private final Drafts drafts;
@@ -86,6 +89,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             Workbench workbench,
             SavedEnvironments environments,
             Advisors advisors,
+            SandboxAdvice advice,
             Labs labs,
             Drafts drafts,
             RunbookRehearsals rehearsals,
@@ -101,7 +105,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         this.workbench = workbench;
         this.drafts = drafts;
         this.environments = environments;
-        this.advisors = advisors;
+        this.status = new StatusServices(advisors, workbench, advice);
         this.labs = labs;
 
         addClassName("bench-screen");
@@ -120,7 +124,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
 
     @Override
     public List<List<Component>> menuGroups() {
-        return shown == null ? List.of() : new LabMenu(shown, workbench, advisors).groups();
+        return shown == null ? List.of() : new LabMenu(shown, status).groups();
     }
 
     @Override
@@ -249,7 +253,10 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             ManualLink.assign(this, ManualSections.REHEARSAL);
             bench.layout().text(bench.slot(rehearsal.get()));
         } else {
-            bench.layout().belowText(bench.slot(new SandboxTools(workbench, environments, attempt, bench, retries)));
+            bench.layout()
+                    .aroundText(
+                            bench.slot(ResiliencePanel.forSandbox(bench, attempt, status)),
+                            bench.slot(new SandboxTools(workbench, environments, attempt, bench, retries)));
         }
     }
 

@@ -11,10 +11,11 @@ import io.faultline.lab.Check;
 import io.faultline.lab.Lab;
 import io.faultline.lab.Mode;
 import io.faultline.ui.lab.inspector.LedgerTab;
+import io.faultline.ui.lab.status.ResiliencePanel;
+import io.faultline.ui.lab.status.StatusServices;
 import io.faultline.ui.verdict.PurposeLabel;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;
-import io.faultline.workbench.library.Advisors;
 import io.faultline.workbench.model.AttemptAccess;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.view.Aid;
@@ -27,14 +28,14 @@ final class LabMenu {
     private final BenchFace bench;
     private final Attempt attempt;
     private final Workbench workbench;
-    private final Advisors advisors;
+    private final StatusServices status;
     private final LearnerView view;
 
-    LabMenu(BenchFace bench, Workbench workbench, Advisors advisors) {
+    LabMenu(BenchFace bench, StatusServices status) {
         this.bench = bench;
         this.attempt = bench.attempt();
-        this.workbench = workbench;
-        this.advisors = advisors;
+        this.workbench = status.workbench();
+        this.status = status;
         this.view = attempt.view();
     }
 
@@ -71,14 +72,25 @@ final class LabMenu {
         if (view.hasTasks() && !view.lab().isIncident()) {
             items.add(resultLink());
         }
-        if (bench instanceof BenchPage page && view.allows(Aid.ADVICE)) {
-            items.add(new ReviewButton(page, advisors, workbench));
+        if (offersStatus()) {
+            items.add(new NativeButton(
+                    "What would it survive?",
+                    _ -> bench.last().ifPresent(now -> ResiliencePanel.openDialog(bench, attempt, status, now))));
         }
 
         if (workbench.tries(attempt.id()).size() > 1) {
             items.add(new Anchor("/tries/" + attempt.id(), "Compare tries"));
         }
         return items;
+    }
+
+    /// A sandbox has the panel on its page, unless a runbook takes that place.
+    private boolean offersStatus() {
+        return bench instanceof OpenBench
+                && !bench.layout().hasStatus()
+                && view.allows(Aid.ADVICE)
+                && view.allows(Aid.BEYOND_WINDOWS)
+                && attempt.lab().filter(Lab::isIncident).isEmpty();
     }
 
     private Anchor resultLink() {

@@ -21,6 +21,7 @@ import io.faultline.workbench.model.RetryRefusedException;
 import io.faultline.workbench.model.StorableText;
 import io.faultline.workbench.model.Stretch;
 import io.faultline.workbench.model.Subscription;
+import io.faultline.workbench.model.UndoPoint;
 import io.faultline.workbench.replay.PastView;
 import io.faultline.workbench.replay.Run;
 import io.faultline.workbench.replay.WayBack;
@@ -272,6 +273,11 @@ public final class LiveAttempt {
         return done((turns, committed) -> turns.step(continuesWait, limit, committed));
     }
 
+    /// Stops the clock and moves to a later time.
+    public CompletableFuture<Void> skipTo(boolean continuesWait, SimTime target) {
+        return done((turns, committed) -> turns.skipTo(continuesWait, target, committed));
+    }
+
     /// Returns its history for a search that runs outside its mailbox; empty while another server writes it.
     public CompletableFuture<Optional<WayBack>> wayBack() {
         return runner.read(_ -> runner.role() instanceof Turns turns ? Optional.of(turns.wayBack()) : Optional.empty());
@@ -280,6 +286,12 @@ public final class LiveAttempt {
     /// Completes when the requests made so far have been handled, which may be before they are stored.
     public CompletableFuture<?> afterQueuedRequests() {
         return runner.read(_ -> true);
+    }
+
+    /// Returns what Undo can return to, the oldest first; nothing while another server writes the attempt.
+    public CompletableFuture<List<UndoPoint>> undoPoints() {
+        return runner.read(
+                _ -> runner.role() instanceof Turns turns ? turns.undo().stack().points() : List.<UndoPoint>of());
     }
 
     public boolean canUndo() {

@@ -227,13 +227,22 @@ public final class Turns implements AttemptRole {
     /// @param continuesWait whether Undo takes it back together with the step before it
     /// @param limit a time that it does not pass
     void step(boolean continuesWait, Optional<SimTime> limit, Runnable committed) {
+        await(continuesWait, () -> stops.step(run, given.wakesAt(run), limit, this::passTo), committed);
+    }
+
+    /// Stops the clock and moves to a later time, past all events on the way.
+    void skipTo(boolean continuesWait, SimTime target, Runnable committed) {
+        await(continuesWait, () -> passTo(target.isAfter(run.now()) ? target : run.now()), committed);
+    }
+
+    private void await(boolean continuesWait, Runnable advance, Runnable committed) {
         act();
         if (!continuesWait) {
             undo.beginWait(run);
         }
         UndoRecorder.Position before = undo.position(run);
         if (lab.acceptsInput(run)) {
-            guarded(() -> stops.step(run, given.wakesAt(run), limit, this::passTo));
+            guarded(advance);
         }
         if (run.now().isAfter(before.at())) {
             write(undo.afterWaiting(before), () -> {});

@@ -24,7 +24,7 @@ public enum Aid {
     CAUSES,
     /// The causes of events, in the history.
     PAST_CAUSES,
-    /// The Advisor's review of the environment.
+    /// The advisor's status of the running cluster.
     ADVICE,
     /// More than Windows would show, such as wizards and the seed.
     BEYOND_WINDOWS

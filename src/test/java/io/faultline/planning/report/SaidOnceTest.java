@@ -65,7 +65,8 @@ class SaidOnceTest {
 
         assertNoRepetition(summary);
         assertRecoveryFigures(
-                summary.stream().filter(line -> line.matches("[^:]*: (Met|Unknown|Not met).*")), designs.getFirst());
+                summary.stream().filter(line -> line.matches("(?!Policy:)[^:]*: (Met|Unknown|Not met).*")),
+                designs.getFirst());
         assertQuantities(summary, designs.getFirst(), result);
         for (int index = 0; index < designs.size(); index++) {
             DesignResult design = designs.get(index);

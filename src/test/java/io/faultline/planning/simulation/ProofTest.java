@@ -137,7 +137,8 @@ class ProofTest {
         Fabric alone =
                 Fabric.of("hosts: [HV01]\nvms: [{ name: SQL01, on: HV01 }]\n", List.of(), Duration.ofMinutes(15));
         Outcome measured = new FailureRunner(alone.start().snapshot(), alone.decision(), Duration.ZERO)
-                .runNow(List.of("Invoke-Fault -PowerLoss HV01"), false)
+                .failAtWorstMoment("Invoke-Fault -PowerLoss HV01", false)
+                .finish()
                 .outcome();
         assertThat(measured.rto()).isEqualTo(Optional.empty());
         assertThat(measured.vm()).isEqualTo("SQL01");

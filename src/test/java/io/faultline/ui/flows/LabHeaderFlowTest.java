@@ -20,7 +20,7 @@ class LabHeaderFlowTest extends BrowserlessFlow {
         assertThat(learner.texts(".bar").getFirst())
                 .matches("Faultline Course Unit 2 of 9 Patch .* 0 of \\d+ tasks Help Undo Submit Menu");
         assertThat(menu(learner))
-                .contains("Guided · Practice attempt · Saved", "0 of 100 points", "Check configuration", "Glossary")
+                .contains("Guided · Practice attempt · Saved", "0 of 100 points", "What would it survive?", "Glossary")
                 .contains("Manual", "Keyboard shortcuts", "dark theme", "Hedda Header", "Sign out")
                 .doesNotContain("Compare tries", "Teach");
         assertThat(learner.press("Simulation notes").texts(".ledger-list li")).isNotEmpty();
@@ -44,7 +44,7 @@ class LabHeaderFlowTest extends BrowserlessFlow {
 
         assertThat(menu(learner))
                 .contains("Exam · Practice attempt", "Manual")
-                .doesNotContain("points", "Check configuration", "Simulation notes", "Glossary");
+                .doesNotContain("points", "What would it survive?", "Simulation notes", "Glossary");
     }
 
     @Test
@@ -52,7 +52,7 @@ class LabHeaderFlowTest extends BrowserlessFlow {
         SimulatedBrowser learner = open("Ines Incident", "/?lab=incidents-live-migration-standard");
 
         assertThat(learner.texts(".bar").getFirst()).contains("Incidents", "Check my fix");
-        assertThat(menu(learner)).contains("Unaided").doesNotContain("Check configuration", "Simulation notes");
+        assertThat(menu(learner)).contains("Unaided").doesNotContain("What would it survive?", "Simulation notes");
     }
 
     @Test

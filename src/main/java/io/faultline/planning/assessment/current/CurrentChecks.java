@@ -24,7 +24,6 @@ import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.assessment.figures.DesignFigures;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.VmReadiness;
-import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.current.EnvironmentFinding;
 import io.faultline.planning.result.current.EnvironmentFinding.Severity;
 import io.faultline.planning.result.verdict.Phrases;
@@ -105,7 +104,7 @@ final class CurrentChecks {
                         replicated,
                         without.size(),
                         unconfirmed.size() - without.size(),
-                        facts.isFrom(InventorySource.COLLECTOR) && facts.have.stretched() != Told.YES,
+                        facts.isReplicationReported() && facts.have.stretched() != Told.YES,
                         facts.have.told(COPIED_DISKS),
                         facts.have.secondSite(),
                         facts.design.scenario().together().wanted().contains(Need.SITE_DISASTER)),

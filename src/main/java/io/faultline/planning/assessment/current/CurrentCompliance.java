@@ -12,7 +12,6 @@ import io.faultline.planning.assessment.compliance.ComplianceSubject;
 import io.faultline.planning.design.CurrentDesign;
 import io.faultline.planning.design.InfrastructureDesign;
 import io.faultline.planning.environment.Environment;
-import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class CurrentCompliance {
                 .ifPresent(others::add);
         boolean layoutKnown = facts.failover() == Told.NO
                 || (facts.failover() == Told.YES && !facts.storage().isEmpty());
-        boolean replicationKnown = facts.isFrom(InventorySource.COLLECTOR) || facts.have.secondSite() == Told.NO;
+        boolean replicationKnown = facts.isReplicationReported() || facts.have.secondSite() == Told.NO;
         return ComplianceBuilder.build(
                 new ComplianceSubject(
                         CurrentDesign.withRequirements(withoutRequirements(facts.design), FAILURES),

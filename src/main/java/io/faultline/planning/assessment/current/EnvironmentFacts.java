@@ -90,8 +90,12 @@ final class EnvironmentFacts {
                 limits);
     }
 
-    boolean isFrom(InventorySource source) {
+    private boolean isFrom(InventorySource source) {
         return imported.filter(environment -> environment.source() == source).isPresent();
+    }
+
+    boolean isReplicationReported() {
+        return imported.filter(environment -> environment.source().isComplete()).isPresent();
     }
 
     boolean isVmware() {

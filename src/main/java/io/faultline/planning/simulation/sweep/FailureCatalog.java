@@ -21,7 +21,6 @@ import io.faultline.planning.simulation.FaultScripts;
 import io.faultline.planning.simulation.Proof;
 import io.faultline.planning.simulation.SimulationCoverage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,17 +81,9 @@ final class FailureCatalog {
 
     /// Adds each storage system that holds disks of VMs. All of its volumes fail together.
     private void addStorage(Predicate<Volume> selected) {
-        Map<String, List<String>> systems = new LinkedHashMap<>();
-        for (Volume volume : initial.volumes()) {
-            if (selected.test(volume)
-                    && ownVms.stream().anyMatch(vm -> vm.spec().uses(volume.id()))) {
-                systems.computeIfAbsent(volume.storage(), _ -> new ArrayList<>())
-                        .add(volume.id().name());
-            }
-        }
+        Map<String, String> systems = FaultScripts.storageSystems(initial, ownVms, selected);
         SimulationCoverage.standInStorage(design).ifPresent(systems::remove);
-        systems.forEach(
-                (name, volumes) -> commands.put(new SingleFailure(Kind.STORAGE, name), FaultScripts.volumes(volumes)));
+        systems.forEach((name, script) -> commands.put(new SingleFailure(Kind.STORAGE, name), script));
     }
 
     /// The links of the primary site, to the second site and to Azure, fail together.

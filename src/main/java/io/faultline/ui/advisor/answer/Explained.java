@@ -72,7 +72,7 @@ public final class Explained {
     }
 
     /// Creates a button with the ID of the rule that wrote a sentence. It opens the rule's card.
-    NativeButton chip(Sentence sentence) {
+    public NativeButton chip(Sentence sentence) {
         var chip = Pieces.in(new NativeButton(sentence.rule(), _ -> open(sentence)), "chip");
         chip.setAriaLabel("Rule " + sentence.rule() + ": show explanation and source");
         return chip;

@@ -4,7 +4,9 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.advisor.Finding.Weight;
+import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.verdict.VerdictState;
+import io.faultline.planning.status.ResilienceVerdict;
 import java.util.Locale;
 
 /// The status of a result, shown by shape and color and named for screen readers.
@@ -28,6 +30,26 @@ public enum StatusIcon {
             case MET_IF -> CONDITION;
             case UNKNOWN -> UNCHECKED;
             case NOT_MET -> FAILED;
+        };
+    }
+
+    public static StatusIcon of(ComplianceState state) {
+        return switch (state) {
+            case COMPLIES -> MET;
+            case VIOLATES -> FAILED;
+            case UNKNOWN -> UNCHECKED;
+            case WAIVED -> CONDITION;
+            case NOT_APPLICABLE -> INAPPLICABLE;
+        };
+    }
+
+    public static StatusIcon of(ResilienceVerdict verdict) {
+        return switch (verdict) {
+            case NOT_APPLICABLE -> INAPPLICABLE;
+            case COVERED -> MET;
+            case UNKNOWN -> UNCHECKED;
+            case AT_RISK -> CONDITION;
+            case NOT_COVERED -> FAILED;
         };
     }
 

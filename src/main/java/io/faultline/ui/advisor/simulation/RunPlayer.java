@@ -1,7 +1,6 @@
 package io.faultline.ui.advisor.simulation;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.planning.simulation.Breaker.Struck;
 import io.faultline.planning.simulation.Fabric;
 import io.faultline.planning.simulation.Outcome;
 import io.faultline.ui.shell.Visitor;
@@ -13,15 +12,6 @@ public record RunPlayer(Workbench workbench, Visitor visitor) {
 
     boolean isAllowed() {
         return visitor.isIn();
-    }
-
-    /// Just before the first fault shows.
-    void open(Struck struck, Fabric fabric) {
-        open(
-                struck.blow().story(),
-                fabric,
-                struck.outcome(),
-                struck.outcome().done().getFirst().at());
     }
 
     /// @param at where the clock of the bench stands; what came later is not typed

@@ -73,6 +73,19 @@ public final class Doer {
         }
     }
 
+    /// Begins actions that the user did not pick from a menu. One that would run at once first shows its command.
+    public void propose(String title, String effect, List<Action> alike, Glance glance) {
+        if (alike.getFirst() instanceof Action.Plain) {
+            List<String> lines =
+                    alike.stream().map(action -> line(action, glance)).toList();
+            new Question(title, new AskedText(effect, lines), "Cancel", "Run", () -> lines.forEach(bench::type))
+                    .primary()
+                    .open();
+        } else {
+            begin(alike.getFirst(), glance);
+        }
+    }
+
     /// In a fabric where a VM may have a namesake, the line says on which host it is.
     public static String line(Action action, Glance glance) {
         BenchView view = glance.view();

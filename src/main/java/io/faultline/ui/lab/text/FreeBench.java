@@ -20,8 +20,7 @@ final class FreeBench extends Article {
     FreeBench(Bench bench, Task task) {
         this.bench = bench;
         addClassName("step-text");
-        add(new H2("Sandbox"));
-        setClassName("brief", task.equals(Task.FreeBench.OWN) || task.equals(Task.FreeBench.CONFIDENTIAL));
+        add(new H2("Things to try"));
         if (task.equals(Task.FreeBench.OWN)) {
             add(
                     new Paragraph(

@@ -9,12 +9,10 @@ import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.SimulatedResult;
-import io.faultline.planning.simulation.Breaker;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.planning.workshop.link.DesignSelection;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.simulation.Breaking;
 import io.faultline.ui.advisor.simulation.RunsTable;
 import io.faultline.ui.environment.FailureComparison;
 import io.faultline.ui.workshop.ActionStatus;
@@ -23,37 +21,23 @@ import io.faultline.ui.workshop.SandboxOpener;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.flow.SegmentedControl;
 import java.util.List;
 import java.util.Optional;
 
-/// What the cards leave out: each single failure with its VMs and the runs that can be replayed, and double failures.
+/// What the cards leave out: each single failure with its VMs and the runs that can be replayed.
 final class FailureDetails extends Div {
 
-    private enum View {
-        SINGLE("Single failures"),
-        DOUBLE("Double failures");
-
-        private final String title;
-
-        View(String title) {
-            this.title = title;
-        }
-    }
-
     private final FlowState state;
-    private final SegmentedControl<View> views = new SegmentedControl<>("View", one -> one.title, this::select);
     private final ActionStatus status = new ActionStatus();
     private final Div content = Pieces.div("failure-view flow-result");
     private final Div runs = Pieces.div("failure-view flow-result");
-    private View view = View.SINGLE;
     private List<?> shown = List.of();
     private List<?> shownRuns = List.of();
 
     private FailureDetails(FlowState state) {
         this.state = state;
         addClassName("failure-view");
-        add(Pieces.div("flow-row", views, status), content, runs);
+        add(status, content, runs);
         state.observe(this, this::refresh);
     }
 
@@ -61,12 +45,7 @@ final class FailureDetails extends Div {
         new FlowDialog("Failure details", new FailureDetails(state)).wide().open();
     }
 
-    private void select(View selected) {
-        view = selected;
-        refresh();
-    }
-
-    /// Redraws only when the subject of the view has changed, so that a filter or a running search stays.
+    /// Redraws only when the subject of the view has changed, so that a filter stays.
     private void refresh() {
         DesignSelection selection = state.selection().orElse(null);
         if (selection == null) {
@@ -77,24 +56,12 @@ final class FailureDetails extends Div {
             return;
         }
         WorkshopDesigns designs = state.designs().orElseThrow();
-        List<View> offered = selection.design().isBuilt() ? List.of(View.values()) : List.of(View.SINGLE);
-        view = offered.contains(view) ? view : View.SINGLE;
-        views.setItems(offered);
-        views.setValue(view);
         boolean withVms = !designs.subjects().isEmpty();
-        List<?> next = List.of(view, designs.inputs().version(), view == View.DOUBLE ? selection.index() : 0);
+        List<?> next = List.of(designs.inputs().version());
         if (!next.equals(shown)) {
             shown = next;
             content.removeAll();
-            if (view == View.DOUBLE) {
-                content.add(
-                        Controls.hint(
-                                "The test limit is your host or site failure target, or else 5 min and 1 h. It also applies to failures without a requirement, and changes no result."),
-                        new Breaking(
-                                selection.design().label() + ": single and double failures",
-                                () -> Breaker.of(selection.design().design()),
-                                state.services().player()));
-            } else if (withVms) {
+            if (withVms) {
                 content.add(singleFailures(designs));
             }
             content.setVisible(content.getComponentCount() > 0);
@@ -107,7 +74,7 @@ final class FailureDetails extends Div {
             shownRuns = nextRuns;
             showRuns(selection, !withVms);
         }
-        runs.setVisible(view == View.SINGLE);
+        runs.setVisible(true);
     }
 
     private Component singleFailures(WorkshopDesigns designs) {

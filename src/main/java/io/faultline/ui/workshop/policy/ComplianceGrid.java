@@ -62,19 +62,9 @@ public final class ComplianceGrid extends Div {
 
     private Component cell(Column column, ComplianceRow row) {
         NativeButton cell = Pieces.in(new NativeButton("", _ -> open.accept(column, row)), "compliance-cell");
-        cell.add(icon(row.state()).sign(), new Span(row.result()));
+        cell.add(StatusIcon.of(row.state()).sign(), new Span(row.result()));
         cell.setAriaLabel(row.title() + ", " + column.name() + ": " + row.result());
         cell.setClassName("down", row.state() == ComplianceState.VIOLATES);
         return cell;
-    }
-
-    static StatusIcon icon(ComplianceState state) {
-        return switch (state) {
-            case COMPLIES -> StatusIcon.MET;
-            case VIOLATES -> StatusIcon.FAILED;
-            case UNKNOWN -> StatusIcon.UNCHECKED;
-            case WAIVED -> StatusIcon.CONDITION;
-            case NOT_APPLICABLE -> StatusIcon.INAPPLICABLE;
-        };
     }
 }

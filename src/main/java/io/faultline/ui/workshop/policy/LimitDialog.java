@@ -8,6 +8,7 @@ import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.ui.advisor.element.Pieces;
+import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.rules.RuleDetails;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.WorkshopServices;
@@ -24,7 +25,7 @@ public final class LimitDialog extends FlowDialog {
         addClassName("explained");
         add(Pieces.div(
                 "flow-line",
-                ComplianceGrid.icon(row.state()).sign(),
+                StatusIcon.of(row.state()).sign(),
                 new Div(new Span(row.result() + ". Required: " + row.required() + "."))));
         if (!row.detail().isEmpty()) {
             add(new Paragraph(row.detail()));

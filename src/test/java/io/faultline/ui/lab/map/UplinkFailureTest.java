@@ -6,8 +6,6 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Finding;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.fabric.command.SwitchCommand;
-import io.faultline.planning.simulation.Breaker;
-import io.faultline.planning.simulation.Limits;
 import io.faultline.testing.Story;
 import io.faultline.ui.fabric.view.Mark;
 import io.faultline.ui.fabric.view.StateView;
@@ -16,13 +14,12 @@ import io.faultline.ui.lab.words.States;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// The map, the configuration check and the failure tests agree about the uplinks of the adapter lab.
+/// The map and the live rules agree about the uplinks of the adapter lab.
 class UplinkFailureTest {
     private final Story story;
 
@@ -47,7 +44,7 @@ class UplinkFailureTest {
     }
 
     private List<String> findings() {
-        return Advisor.shipped().findings(story.state(), story.simulation().now()).stream()
+        return Advisor.shipped().findings(story.state(), story.simulation().now(), _ -> true).stream()
                 .map(Finding::text)
                 .filter(text -> text.contains("uplink"))
                 .toList();
@@ -74,16 +71,5 @@ class UplinkFailureTest {
         failAdapter("HV02");
 
         assertThat(findings()).hasSize(2).anyMatch(text -> text.contains("HV02 has an uplink that is down"));
-    }
-
-    @Test
-    void theFailureTestsFindTheSingleUplinkButNotATeamMember() {
-        Breaker breaker =
-                Breaker.of(story.simulation().snapshot(), Limits.within(Duration.ofMinutes(5)), Duration.ofMinutes(15));
-        breaker.found().faults().forEach(_ -> breaker.next());
-
-        assertThat(breaker.found().struck())
-                .map(each -> each.blow().first().name() + " " + each.broken())
-                .contains("HV01 NIC1 true", "HV02 NIC1 false", "HV02 NIC2 false");
     }
 }

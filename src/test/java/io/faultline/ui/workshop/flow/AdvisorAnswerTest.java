@@ -4,7 +4,6 @@ import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.UI;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.testing.Screens;
@@ -92,17 +91,5 @@ class AdvisorAnswerTest extends FlowFixture {
                         "## Scenario file");
         awaitDesigns(browser.open(browser.attributes(".record .back", "href").getFirst()));
         assertThat(state(browser).selectedIndex()).isEqualTo(1);
-    }
-
-    @Test
-    void theConfigurationCheckOfASandboxOpensInTheAdvisor() {
-        SimulatedBrowser browser = awaitText(newLearner("Reviewer").press("Open the sandbox"), "Menu", "HV01");
-        awaitText(browser.press("Menu").press("Check configuration"), "has 3 of 3 quorum votes");
-        awaitDesigns(browser.open(
-                browser.attributes(".fabric-review .primary", "href").getFirst()));
-
-        assertThat(state(browser).inputs().given().have().get(ScenarioField.HOSTS))
-                .contains(4);
-        assertThat(browser.texts(".option-card")).isNotEmpty();
     }
 }

@@ -96,13 +96,10 @@ class OptionsStepTest extends FlowFixture {
     }
 
     @Test
-    void detailsTestDoubleFailuresAndOpenARunInTheSandbox() {
+    void detailsOpenARunInTheSandbox() {
         SimulatedBrowser browser = awaitSimulation(workshop(Founding.HOST_FAILURE.scenario(), FlowStep.OPTIONS));
 
-        browser.press("Failure details").press("Double failures").press("Test failures");
-        browser.await(() -> assertThat(browser.text()).contains("Failure matrix", "Invoke-Fault"));
-
-        assertThat(browser.press("Single failures").texts(".runs tbody tr")).hasSize(20);
+        assertThat(browser.press("Failure details").texts(".runs tbody tr")).hasSize(20);
         browser.press("Replay run 11 in the sandbox")
                 .await(() -> assertThat(browser.path()).contains("bench/"));
     }

@@ -1,0 +1,199 @@
+package io.faultline.planning.simulation;
+
+import static io.faultline.console.ScriptArguments.quote;
+
+import io.faultline.fabric.DrainStatus;
+import io.faultline.fabric.HostId;
+import io.faultline.fabric.Refusal;
+import io.faultline.fabric.VmId;
+import io.faultline.fabric.host.Host;
+import io.faultline.fabric.state.FabricState;
+import io.faultline.fabric.vm.Vm;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Snapshot;
+import io.faultline.planning.result.failure.SingleFailure;
+import io.faultline.planning.result.verdict.MissCause;
+import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.SimulatedMiss;
+import io.faultline.units.Units;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Simulates failures of a running environment, each on its own copy of one snapshot. Operators fail over to replicas,
+/// and force quorum after the loss of a site. They repair nothing, and resume no paused node.
+public final class FailureForecaster {
+    /// Long enough to see that nothing happens.
+    private static final Duration SHORTEST_PLAY = Duration.ofSeconds(30);
+    /// Long enough to see the cluster give up on a VM.
+    private static final Duration PLAY_OF_AN_OUTAGE = Duration.ofMinutes(5);
+
+    private final Snapshot<FabricState> snapshot;
+    private final Set<HostId> hosts;
+    private final Duration decision;
+    private final Duration longestRecovery;
+
+    /// Creates a forecaster for the VMs on some hosts.
+    ///
+    /// @param decision the time until operators act
+    public FailureForecaster(Snapshot<FabricState> snapshot, List<HostId> hosts, Duration decision) {
+        this.snapshot = snapshot;
+        this.hosts = Set.copyOf(hosts);
+        this.decision = decision;
+        FabricState state = snapshot.state();
+        longestRecovery = longest(
+                        state.vms().stream().map(vm -> vm.spec().guest().boot()))
+                .plus(longest(state.clusters().stream()
+                        .map(cluster -> cluster.settings().resiliency(cluster.version()))));
+    }
+
+    private static Duration longest(Stream<Duration> times) {
+        return times.max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    }
+
+    /// Simulates one failure.
+    ///
+    /// @param checkpoint is called between steps, and throws if the work must stop
+    public FailureForecast forecast(LiveFailure failure, Runnable checkpoint) {
+        var work = new Work(failure);
+        FailureRun run = new FailureRunner(snapshot, decision, longestRecovery)
+                .plan(new FailureRunner.Plan(
+                        Duration.ZERO,
+                        OptionalInt.empty(),
+                        vm -> hosts.contains(snapshot.state().vm(vm).owner()),
+                        work::run,
+                        (state, away) -> operate(failure, state, away),
+                        FailureRunner::hasLostItsDisks));
+        while (run.step()) {
+            checkpoint.run();
+        }
+        var causes = new OutageCause(
+                run.state(),
+                Optional.of(new SingleFailure(SingleFailure.Kind.STORAGE, failure.component()))
+                        .filter(_ -> failure.kind() == LiveFailure.Kind.STORAGE));
+        List<SimulatedMiss> offline = run.interruptions().stream()
+                .filter(vm -> vm.recovery().isEmpty())
+                .map(vm -> explain(
+                        failure,
+                        causes.ofOutage(vm.vm()),
+                        run.state().replicas().from(vm.vm()).isPresent()))
+                .toList();
+        List<SimTime> changes =
+                run.outcome().moments().stream().map(Outcome.Moment::at).toList();
+        SimTime start = run.commands().getFirst().at();
+        SimTime end = Collections.max(Stream.concat(
+                        changes.stream(),
+                        Stream.of(
+                                work.end,
+                                run.commands().getLast().at(),
+                                start.plus(offline.isEmpty() ? SHORTEST_PLAY : PLAY_OF_AN_OUTAGE)))
+                .toList());
+        return new FailureForecast(
+                failure,
+                run.commands(),
+                run.operatorDelay().map(start::plus),
+                changes,
+                end,
+                run.interruptions(),
+                offline,
+                work.obstacle);
+    }
+
+    /// When a whole site fails, it does not matter that a VM had no other node there.
+    private static SimulatedMiss explain(LiveFailure failure, SimulatedMiss miss, boolean replicated) {
+        boolean alone = miss.cause() == MissCause.NOT_CLUSTERED || miss.cause() == MissCause.NO_NODE_LEFT;
+        return failure.kind() == LiveFailure.Kind.SITE && alone && !replicated
+                ? new SimulatedMiss(miss.vm(), MissCause.NO_NODE_LEFT, "There is no replica or node at another site.")
+                : miss;
+    }
+
+    private static List<String> operate(LiveFailure failure, FabricState state, List<VmId> away) {
+        List<String> failovers = failure.kind().isPlanned() ? List.of() : OnCall.failedOver(state, away);
+        return failovers.isEmpty() && !away.isEmpty() && failure.kind() == LiveFailure.Kind.SITE
+                ? OnCall.forceQuorum(state)
+                : failovers;
+    }
+
+    /// Injects a failure, or carries out planned work. Refused work interrupts no VM, so it has to be noticed here.
+    private static final class Work {
+        private final LiveFailure failure;
+        private String obstacle = "";
+        private SimTime end = SimTime.ZERO;
+
+        Work(LiveFailure failure) {
+            this.failure = failure;
+        }
+
+        void run(Trial trial) {
+            FabricState before = trial.state();
+            Optional<Refusal> refusal = trial.attempt(failure.command());
+            if (refusal.isPresent() && failure.kind().isPlanned()) {
+                obstacle = refusal.get().parts().cause().isEmpty()
+                        ? refusal.get().text()
+                        : refusal.get().parts().cause();
+            } else if (failure.kind() == LiveFailure.Kind.MAINTENANCE) {
+                maintain(trial);
+            } else if (failure.kind() == LiveFailure.Kind.STORAGE_MOVE) {
+                awaitMove(trial, before);
+            }
+            end = trial.now();
+        }
+
+        private void maintain(Trial trial) {
+            HostId node = trial.state().hosts().stream()
+                    .map(Host::id)
+                    .filter(id -> id.name().equals(failure.component()))
+                    .findFirst()
+                    .orElseThrow();
+            trial.await(state -> !state.isNode(node) || state.node(node).drain().status() != DrainStatus.IN_PROGRESS);
+            List<Vm> left =
+                    trial.state().vmsOn(node).stream().filter(Vm::holdsMemory).toList();
+            if (left.isEmpty()) {
+                trial.type("Install-HostUpdate -Name " + quote(node.name()));
+                trial.pass(FailureScript.UPDATE_AND_RESTART);
+            } else {
+                obstacle = Phrases.shortList(
+                                left.stream().map(vm -> vm.id().title()).toList()) + " cannot leave " + node.name()
+                        + ": " + whyLeft(trial.state(), left.getFirst());
+            }
+        }
+
+        private static String whyLeft(FabricState state, Vm vm) {
+            if (!vm.isClustered()) {
+                return "a drain moves only clustered roles.";
+            }
+            List<HostId> others = state.clusterOf(vm.owner()).nodes().stream()
+                    .filter(node -> !node.equals(vm.owner()) && state.takesRoles(node))
+                    .toList();
+            List<HostId> owners =
+                    others.stream().filter(vm.spec().policy()::allowsOwner).toList();
+            if (owners.isEmpty()) {
+                return others.isEmpty() ? "no other node is up." : "no other possible owner is up.";
+            }
+            return owners.stream().allMatch(node -> state.memoryFree(node) < vm.needs())
+                    ? "no other node has " + Units.memory(vm.needs()) + " of free memory."
+                    : "no other node accepts the live migration.";
+        }
+
+        private void awaitMove(Trial trial, FabricState before) {
+            List<Vm> moved = before.vmsCalled(failure.component())
+                    .filter(vm -> trial.state().maintenance().move(vm.id()).isPresent())
+                    .toList();
+            trial.await(state -> moved.stream()
+                    .allMatch(vm -> state.maintenance().move(vm.id()).isEmpty()));
+            if (moved.stream()
+                    .allMatch(vm -> trial.state()
+                            .vm(vm.id())
+                            .spec()
+                            .volume()
+                            .equals(vm.spec().volume()))) {
+                obstacle = "The storage migration of " + failure.component() + " does not finish.";
+            }
+        }
+    }
+}
