@@ -17,7 +17,6 @@ import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
 import io.faultline.fabric.Witness;
 import io.faultline.fabric.cluster.ClusterSettings;
-import io.faultline.planning.design.host.HostNames;
 import io.faultline.planning.design.replication.ReplicationPlan;
 import io.faultline.planning.design.workload.GroupWorkload;
 import io.faultline.planning.design.workload.WorkloadTotals;
@@ -215,26 +214,6 @@ public record InfrastructureDesign(
     /// @param hostsDown how many production hosts may be down at once
     public List<Integer> vmsAfterFailure(int hostsDown) {
         return VmPlacement.vmsAfterFailure(this, hostsDown);
-    }
-
-    private String freeName(String prefix) {
-        return new HostNames(hosts.stream().map(DesignHost::name)).take(prefix, 0);
-    }
-
-    private InfrastructureDesign with(DesignHost host, List<VmGroup> otherGroups) {
-        List<DesignHost> more = Stream.concat(hosts.stream(), Stream.of(host)).toList();
-        return new InfrastructureDesign(
-                scenario,
-                architecture,
-                values,
-                topology,
-                more,
-                otherGroups,
-                vms,
-                storage,
-                conflicts,
-                replication,
-                limits);
     }
 
     /// Returns the design with the replication frequencies that another one has chosen for the same groups.

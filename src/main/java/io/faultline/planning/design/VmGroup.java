@@ -51,10 +51,6 @@ public record VmGroup(
         return replicaTarget == ReplicaTarget.SECONDARY_SITE || needsSecondSite(technologies);
     }
 
-    VmGroup withReplicaTarget(ReplicaTarget target) {
-        return new VmGroup(index, name, kind, applicationReplicated, demands, technologies, target, workload);
-    }
-
     static boolean needsSecondSite(Map<Need, Technology> technologies) {
         Technology siteFailure = technologies.getOrDefault(Need.SITE_DISASTER, Technology.BACKUP);
         return technologies.containsKey(Need.PLANNED_SITE_MOVE)

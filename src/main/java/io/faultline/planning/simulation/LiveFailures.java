@@ -69,6 +69,13 @@ public final class LiveFailures {
         return Stream.concat(systems, drives).toList();
     }
 
+    /// Returns whether an array that never fails takes the place of a design's redundant storage.
+    public boolean hasStandInStorage() {
+        return vms.stream()
+                .flatMap(vm -> vm.spec().volumes().stream())
+                .anyMatch(volume -> state.volume(volume).storage().equals(StorageBlueprint.STAND_IN));
+    }
+
     /// In a healthy pool, one drive stands for all. Otherwise the outcome depends on the copies that a drive holds.
     private Stream<Drive> poolDrives() {
         List<Drive> pooled = state.storage().drives().stream()

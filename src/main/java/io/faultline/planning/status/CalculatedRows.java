@@ -115,13 +115,16 @@ final class CalculatedRows {
                         && (need == Need.PLANNED_HOST_MAINTENANCE || need == Need.UNPLANNED_HOST_FAILURE));
     }
 
-    /// Returns whether the VMs would return in time from the loss of a host, although a rule fails.
+    /// Returns whether the VMs would outlast the failure in time, although a rule fails.
     private static boolean isOnlyRisk(RequirementVerdict verdict) {
-        return verdict.need() == Need.UNPLANNED_HOST_FAILURE
-                && verdict.finalReasons().stream()
-                        .allMatch(reason -> reason.topic() == DesignTopic.CPU_CAPACITY
-                                || (reason.topic() == DesignTopic.QUORUM
-                                        && !reason.rule().equals(ONE_NODE_QUORUM)));
+        return verdict.finalReasons().stream().allMatch(reason -> switch (verdict.need()) {
+            case UNPLANNED_HOST_FAILURE ->
+                reason.topic() == DesignTopic.CPU_CAPACITY
+                        || (reason.topic() == DesignTopic.QUORUM
+                                && !reason.rule().equals(ONE_NODE_QUORUM));
+            case NO_EXTERNAL_SAN -> reason.topic() == DesignTopic.QUORUM;
+            default -> false;
+        });
     }
 
     private static String covered(Technology technology, RequirementVerdict verdict) {

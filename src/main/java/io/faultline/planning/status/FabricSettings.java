@@ -178,7 +178,8 @@ final class FabricSettings {
         List<Volume> shared = sharedVolumes();
         return Holdings.UNKNOWN
                 .with(SHARED_STORAGE, shared.stream().anyMatch(volume -> !volume.isPooled()))
-                .with(SHARED_VOLUMES, positive(shared.size()))
+                .with(SHARED_VOLUMES, positive((int)
+                        shared.stream().filter(Volume::isCsv).count()))
                 .with(REFS, Answer.alike(shared, volume -> volume.fileSystem() == FileSystem.REFS))
                 .with(
                         SECOND_VOLUME,

@@ -24,7 +24,7 @@ public record ResilienceStatus(
             ResilienceTopic.SITE_FAILURE, List.of(Need.SITE_DISASTER.key()));
 
     public ResilienceRow row(ResilienceTopic topic) {
-        return rows.get(topic.ordinal());
+        return rows.stream().filter(row -> row.topic() == topic).findFirst().orElseThrow();
     }
 
     ResilienceStatus with(ResilienceRow changed) {

@@ -4,6 +4,7 @@ import static io.faultline.planning.status.ResilienceVerdict.AT_RISK;
 import static io.faultline.planning.status.ResilienceVerdict.COVERED;
 import static io.faultline.planning.status.ResilienceVerdict.NOT_APPLICABLE;
 import static io.faultline.planning.status.ResilienceVerdict.NOT_COVERED;
+import static io.faultline.planning.status.ResilienceVerdict.UNKNOWN;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Demand;
@@ -141,6 +142,7 @@ public final class RunningCluster {
         List<String> offline = offlineVms();
         List<ResilienceRow> rows = new CalculatedRows(environment, assessed, required)
                 .build().stream()
+                        .map(this::withoutMisreading)
                         .map(row -> row.topic() == ResilienceTopic.QUORUM ? withVotes(row) : withOffline(row, offline))
                         .map(row -> withFindings(row, findings))
                         .toList();
@@ -154,6 +156,26 @@ public final class RunningCluster {
                                 rows.stream().noneMatch(row -> row.rules().contains(finding)))
                         .toList(),
                 offline);
+    }
+
+    /// An inventory describes stand-in storage as an ordinary array, and Site Recovery as Hyper-V Replica.
+    private ResilienceRow withoutMisreading(ResilienceRow row) {
+        if (row.topic() == ResilienceTopic.STORAGE_FAILURE && new LiveFailures(state, hosts).hasStandInStorage()) {
+            return ResilienceRow.of(
+                    row.topic(), UNKNOWN, "The redundant storage of this design is not simulated.", List.of());
+        }
+        boolean inAzure = state.replicas().current().stream()
+                .anyMatch(one -> hosts.contains(state.vm(one.primary()).owner())
+                        && state.isAzure(state.vm(one.replica()).owner()));
+        return inAzure
+                        && row.verdict() != NOT_COVERED
+                        && row.technology().equals(Optional.of(Technology.HYPER_V_REPLICA))
+                ? ResilienceRow.of(
+                        row.topic(),
+                        UNKNOWN,
+                        "The rules do not judge Azure Site Recovery in a running cluster.",
+                        List.of())
+                : row;
     }
 
     private List<String> offlineVms() {
@@ -184,6 +206,14 @@ public final class RunningCluster {
         if (!own.up()) {
             return row.atBest(NOT_COVERED, "The cluster is down.");
         }
+        List<String> undetected = state.members(own).stream()
+                .filter(node -> !state.host(node).isRunning())
+                .map(HostId::name)
+                .toList();
+        if (!undetected.isEmpty()) {
+            return row.atBest(
+                    AT_RISK, "The cluster has not yet noticed the loss of " + Phrases.shortList(undetected) + ".");
+        }
         QuorumArithmetic votes = QuorumArithmetic.of(state, own);
         return row.atBest(
                 COVERED,
@@ -200,7 +230,7 @@ public final class RunningCluster {
                             .map(RuleFile::affectedRows)
                             .orElse(List.of());
                     // What endangers the replicas endangers each row that relies on them, and no other.
-                    return affected.contains(ResilienceTopic.SITE_FAILURE.key()) && affected.size() == 1
+                    return affected.equals(List.of(ResilienceTopic.SITE_FAILURE.key()))
                             ? replicated
                             : affected.contains(row.topic().key());
                 })

@@ -92,16 +92,14 @@ final class Fixes {
             addForHosts(
                     "Resume",
                     "A resumed node takes roles again.",
-                    host -> state.isNode(host.id()) && state.node(host.id()).paused(),
+                    // Cluster-Aware Updating would pause its node again.
+                    host -> isActive(host.id())
+                            && state.node(host.id()).paused()
+                            && state.maintenance()
+                                    .underWay(state.clusterOf(host.id()).id())
+                                    .isEmpty(),
                     runs(command -> command instanceof OperatorCommand.ResumeNode resume
                             && resume.failback() == Failback.IMMEDIATE));
-        }
-        if (row.cites("FB-004") || row.cites("FB-001") || row.cites("FB-010")) {
-            addForHosts(
-                    "Start the Cluster service on",
-                    "The node joins the cluster again.",
-                    host -> state.isNode(host.id()) && !state.isMember(host.id()),
-                    runs(OperatorCommand.StartNode.class::isInstance));
         }
         if (row.cites("QU-017")) {
             addForHosts(
@@ -126,6 +124,7 @@ final class Fixes {
                     "Configure a role for",
                     "The cluster restarts and moves only VMs that are clustered roles.",
                     vm -> !vm.isClustered()
+                            && isActive(vm.owner())
                             && vm.spec().volumes().stream()
                                     .allMatch(id -> state.volume(id).isCsv()
                                             || state.volume(id).share()),
@@ -188,6 +187,12 @@ final class Fixes {
                     runs(command -> command instanceof PoolCommand.SetDriveUsage change
                             && change.usage() == DriveUsage.RETIRED));
         }
+    }
+
+    private boolean isActive(HostId host) {
+        return state.isNode(host)
+                && state.isMember(host)
+                && state.clusterOf(host).up();
     }
 
     private record Target(String title, Thing thing) {}

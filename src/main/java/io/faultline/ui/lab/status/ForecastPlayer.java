@@ -15,9 +15,9 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -71,8 +71,8 @@ final class ForecastPlayer {
     }
 
     /// Returns the moments worth seeing: some of the changes, each command, and the time just before an operator acts.
-    private static SortedSet<SimTime> stopsOf(FailureForecast forecast) {
-        SortedSet<SimTime> stops = new TreeSet<>(List.of(forecast.end()));
+    private static NavigableSet<SimTime> stopsOf(FailureForecast forecast) {
+        NavigableSet<SimTime> stops = new TreeSet<>(List.of(forecast.end()));
         forecast.commands().forEach(command -> stops.add(command.at()));
         List<SimTime> changes = forecast.changes();
         int stride = Math.max(1, Math.ceilDiv(changes.size(), MOST_STOPS));

@@ -10,9 +10,11 @@ import com.vaadin.flow.component.html.UnorderedList;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
+import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.PolicyCompliance;
+import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.status.ForecastText;
 import io.faultline.planning.status.ResilienceRow;
@@ -126,7 +128,9 @@ final class StatusRows extends Div {
                 .ifPresent(name -> notes.add(name + " would cover this."));
         // A rule can report on each VM or node. The first stands for all.
         Map<String, Sentence> byRule = new LinkedHashMap<>();
-        row.rules().forEach(sentence -> byRule.putIfAbsent(sentence.rule(), sentence));
+        row.rules().stream()
+                .filter(sentence -> row.verdict() == ResilienceVerdict.COVERED || !isReassuring(sentence))
+                .forEach(sentence -> byRule.putIfAbsent(sentence.rule(), sentence));
         List<Sentence> rules = byRule.values().stream().limit(MOST_RULES).toList();
         SequencedMap<String, Runnable> actions = buttons.of(row);
         view.showDetails(List.of(notes, rules, List.copyOf(actions.keySet())), () -> {
@@ -145,6 +149,12 @@ final class StatusRows extends Div {
             parts.add(rules.isEmpty() && notes.isEmpty() ? new Paragraph("No rule reports on this.") : list);
             return parts;
         });
+    }
+
+    /// A passed check describes the repaired cluster, so it would contradict a row that the present state has lowered.
+    private static boolean isReassuring(Sentence sentence) {
+        return (sentence instanceof Check check && check.result() == CheckOutcome.PASSED)
+                || (sentence instanceof Finding finding && finding.weight() == Finding.Weight.GOOD);
     }
 
     private void showPolicy(PolicyCompliance compliance, String name) {

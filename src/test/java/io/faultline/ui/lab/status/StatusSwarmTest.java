@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -111,10 +112,10 @@ class StatusSwarmTest {
             assertThat(status.row(ResilienceTopic.QUORUM).verdict()).isGreaterThan(ResilienceVerdict.COVERED);
             return;
         }
-        var withoutOperators = new FailureForecaster(snapshot, hosts, Duration.ofHours(1));
+        var forecaster = new FailureForecaster(snapshot, hosts, Duration.ofMinutes(15));
         Set<String> late = new TreeSet<>();
         for (LiveFailure failure : RunningCluster.failures(state, name, ResilienceTopic.HOST_FAILURE)) {
-            withoutOperators.forecast(failure, () -> {}).interruptions().stream()
+            forecaster.forecast(failure, () -> {}).interruptions().stream()
                     .filter(vm -> vm.recovery()
                             .filter(time -> time.compareTo(PROBE_LIMIT) <= 0)
                             .isEmpty())
@@ -124,7 +125,12 @@ class StatusSwarmTest {
                             && state.isMember(vm.owner()))
                     .forEach(vm -> late.add(vm.id().title()));
         }
-        assertThat(late).containsExactlyInAnyOrderElementsOf(probed.notReturning());
+        // The probes have no operator who fails over to a replica.
+        Predicate<String> unreplicated = title -> state.vmsCalled(title)
+                .noneMatch(vm -> state.replicas().of(vm.id()).isPresent());
+        assertThat(late.stream().filter(unreplicated))
+                .containsExactlyInAnyOrderElementsOf(
+                        probed.notReturning().stream().filter(unreplicated).toList());
     }
 
     /// A wizard needs input, so only the fixes that are commands are run.
