@@ -20,7 +20,7 @@ class LabLayoutIT extends Journey {
                 .addHost("HV02", "Site1");
         editor.start();
         assertThat(page.locator("fabric-map")).containsText("HV02");
-        assertThat(page.locator(".bench-console")).hasCSS("width", "1046px");
+        assertThat(page.locator(".bench-console")).hasCSS("width", "970px");
         double top = page.locator("bench-dock").boundingBox().y;
         picture("layout-empty");
 

@@ -26,6 +26,7 @@ import java.util.Optional;
 ///
 /// @param cluster     its settings; the name is unique and valid in a blueprint, and empty without a cluster
 /// @param hosts       the cluster's own, which are the first hosts of `current`
+/// @param otherClustersBytes what the VMs of other clusters have provisioned, by the name of the volume
 /// @param current     the environment as it is, including the VMs that are out of scope
 /// @param placedVms   the VMs of `current`, each with its row in the inventory
 /// @param secondSite  the title of the imported cluster that is the second site; may be empty
@@ -40,6 +41,7 @@ public record Environment(
         InventoryCluster cluster,
         List<EnvironmentHost> hosts,
         List<InventoryVolume> volumes,
+        Map<String, Long> otherClustersBytes,
         InfrastructureDesign current,
         List<PlacedVm> placedVms,
         List<OmittedVm> omitted,

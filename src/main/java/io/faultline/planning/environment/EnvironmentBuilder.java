@@ -125,6 +125,7 @@ final class EnvironmentBuilder {
                 cluster,
                 hosts,
                 storage.sizedVolumes(),
+                storage.otherClustersBytes(inventory),
                 current,
                 List.copyOf(placed),
                 List.copyOf(vms.omitted),

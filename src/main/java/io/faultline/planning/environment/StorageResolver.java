@@ -14,6 +14,8 @@ import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +116,21 @@ final class StorageResolver {
         return ownVolumes().stream()
                 .filter(volume -> Objects.requireNonNullElse(volume.sizeBytes(), 0L) > 0 && !isVsan(volume))
                 .toList();
+    }
+
+    /// Returns what the VMs of other clusters have provisioned on each volume. Only vSphere clusters share volumes;
+    /// two Hyper-V clusters can each have one of the same name.
+    Map<String, Long> otherClustersBytes(Inventory inventory) {
+        if (!vmware || onlyCluster) {
+            return Map.of();
+        }
+        Set<InventoryVm> own = Collections.newSetFromMap(new IdentityHashMap<>());
+        members.vms().forEach(vm -> own.add(vm.source()));
+        Map<String, Long> bytes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        inventory.vms().stream()
+                .filter(vm -> !own.contains(vm))
+                .forEach(vm -> vm.knownBytesByVolume().forEach((volume, size) -> bytes.merge(volume, size, Long::sum)));
+        return bytes;
     }
 
     private boolean isVsan(InventoryVolume volume) {

@@ -107,6 +107,15 @@ public record InventoryVm(
                 null);
     }
 
+    /// Returns the provisioned bytes on each volume. Of several disks, only those that are listed with one count.
+    public Map<String, Long> knownBytesByVolume() {
+        boolean oneDisk = Objects.equals(devices.diskCount(), 1)
+                || Objects.equals(disks.largestBytes(), disks.provisionedBytes());
+        return oneDisk
+                ? Map.of(disks.volume(), Objects.requireNonNullElse(disks.provisionedBytes(), 0L))
+                : disks.byVolume();
+    }
+
     public InventoryVm withId(String newId) {
         return new InventoryVm(
                 name,

@@ -42,17 +42,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NullMarked
 @Tag("long")
 class RunningClusterTest {
-    private static final String THREE_NODES = """
+
+    private static FabricState threeNodes(int gigabytes) {
+        return Blueprint.read("b.yaml", """
             defaults: { host: { memory: 48GB } }
             cluster: { name: CLU1, nodes: [HV01, HV02, HV03], witness: { kind: cloud, name: w1 } }
             storage: [{ name: SAN1, volumes: [{ name: CSV1, size: 4TB }] }]
             vms:
               - { name: SQL01, on: HV01, memory: 32GB }
               - { name: APP01, on: HV02, memory: %sGB }
-            """;
-
-    private static FabricState threeNodes(int gigabytes) {
-        return Blueprint.read("b.yaml", THREE_NODES.formatted(gigabytes)).state();
+            """.formatted(gigabytes)).state();
     }
 
     private static HostId host(FabricState state, int index) {

@@ -203,11 +203,10 @@ final class EnvironmentFacts {
     /// Returns the volume with the least free space. Disks whose volume is not listed are not counted.
     Optional<VolumeSpace> fullestVolume() {
         Map<String, Long> provisioned = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        imported.map(Environment::otherClustersBytes).ifPresent(provisioned::putAll);
         Stream.concat(vms.stream().map(PlacedVm::source), omittedVms())
                 .distinct()
-                .map(vm -> hasOneDisk(vm)
-                        ? Map.of(vm.disks().volume(), diskBytes(vm))
-                        : vm.disks().byVolume())
+                .map(InventoryVm::knownBytesByVolume)
                 .forEach(disks -> disks.forEach((volume, bytes) -> provisioned.merge(volume, bytes, Long::sum)));
         return imported.stream()
                 .flatMap(environment -> environment.volumes().stream())
@@ -233,11 +232,6 @@ final class EnvironmentFacts {
 
     private static long diskBytes(InventoryVm vm) {
         return Objects.requireNonNullElse(vm.disks().provisionedBytes(), 0L);
-    }
-
-    private static boolean hasOneDisk(InventoryVm vm) {
-        return Objects.equals(vm.devices().diskCount(), 1)
-                || Objects.equals(vm.disks().largestBytes(), vm.disks().provisionedBytes());
     }
 
     Told witness() {

@@ -156,8 +156,8 @@ public final class HardwareSearch {
                 .or(() -> Optional.of(bounded));
     }
 
-    private static int secondSiteHosts(HardwareOrder order) {
-        return order.hardware().get(SECOND_SITE_HOSTS).orElse(0);
+    private static long secondSiteHosts(HardwareOrder order) {
+        return InputBounds.of(order.hardware(), SECOND_SITE_HOSTS).least();
     }
 
     /// A site whose hosts are all new gets headroom, unless no number of hosts leaves it.

@@ -126,6 +126,31 @@ class InventoryComplianceTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"RVTOOLS, 600, COMPLIES", "RVTOOLS, 601, VIOLATES", "TABLE, 601, COMPLIES"})
+    void anotherVsphereClusterFillsASharedDatastoreToo(InventorySource source, long gigabytes, ComplianceState state) {
+        var inventory = new Inventory(
+                source,
+                List.of(),
+                List.of(
+                        TestInventories.host("hv0", "Prod", 256),
+                        TestInventories.host("hv1", "Prod", 256),
+                        TestInventories.host("hv2", "Test", 256)),
+                List.of(
+                        vm("a", 100, "V1", true, 2000),
+                        vm("b", 100, "V1", true, 2000),
+                        vm("c", gigabytes, "V1", true, 2000).withCluster("Test")),
+                List.of(new InventoryVolume("V1", "", 1_000 * GB, null, InventoryVolume.Kind.SHARED)),
+                List.of());
+        Environment prod = TestInventories.environment(inventory, "needs: {}\npolicy: { headroomPercent: 20 }");
+
+        assertThat(CurrentCompliance.of(prod, Optional.of(1_000 * GB), RULES)
+                        .find("storageHeadroom")
+                        .orElseThrow()
+                        .state())
+                .isEqualTo(state);
+    }
+
+    @ParameterizedTest
     @CsvSource({"'threeWayMirror, twoWayMirror', COMPLIES", "threeWayMirror, VIOLATES", "twoWayMirror, VIOLATES"})
     void eachVolumeOfAPoolHasItsOwnResiliencyAndSize(String allowed, ComplianceState state) {
         Environment environment = environment(
