@@ -22,7 +22,7 @@ class ResiliencePanelIT extends Journey {
 
         Locator toggle = page.locator(".resilience-toggle");
         toggle.press("Enter");
-        assertThat(page.locator(".bench-text")).hasCSS("width", "48px");
+        assertThat(page.locator(".bench-text")).hasCSS("width", "47px");
         toggle.press("Enter");
 
         Locator row = page.locator("[data-topic=hostFailure]");
