@@ -130,7 +130,7 @@ final class StorageResolver {
         inventory.vms().stream()
                 .filter(vm -> !own.contains(vm))
                 .forEach(vm -> vm.knownBytesByVolume().forEach((volume, size) -> bytes.merge(volume, size, Long::sum)));
-        return bytes;
+        return Collections.unmodifiableMap(bytes);
     }
 
     private boolean isVsan(InventoryVolume volume) {
