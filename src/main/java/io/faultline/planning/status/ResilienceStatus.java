@@ -5,8 +5,8 @@ import io.faultline.advisor.Need;
 import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.PolicyCompliance;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// What one cluster, or the standalone hosts, would survive.
 ///
@@ -16,12 +16,6 @@ import java.util.Map;
 /// @param offlineVms the VMs that should run but do not respond; no forecast includes them
 public record ResilienceStatus(
         List<ResilienceRow> rows, PolicyCompliance compliance, List<Finding> otherFindings, List<String> offlineVms) {
-
-    /// The limits of a policy that cannot be kept while a topic is not covered.
-    private static final Map<ResilienceTopic, List<String>> LIMITS = Map.of(
-            ResilienceTopic.HOST_MAINTENANCE, List.of(Need.PLANNED_HOST_MAINTENANCE.key()),
-            ResilienceTopic.HOST_FAILURE, List.of(Need.UNPLANNED_HOST_FAILURE.key(), "spareHosts"),
-            ResilienceTopic.SITE_FAILURE, List.of(Need.SITE_DISASTER.key()));
 
     public ResilienceRow row(ResilienceTopic topic) {
         return rows.stream().filter(row -> row.topic() == topic).findFirst().orElseThrow();
@@ -39,7 +33,13 @@ public record ResilienceStatus(
 
     /// Returns the status with a row that a simulated failure has refuted, and with the limits that fall with it.
     ResilienceStatus withFailed(ResilienceRow failed) {
-        List<String> keys = LIMITS.getOrDefault(failed.topic(), List.of());
+        List<String> keys =
+                new ArrayList<>(failed.topic().need().map(Need::key).stream().toList());
+        // VMs that only return too late have found a host.
+        if (failed.topic() == ResilienceTopic.HOST_FAILURE
+                && !failed.forecast().orElseThrow().isSurvived()) {
+            keys.add("spareHosts");
+        }
         List<ComplianceRow> limits = compliance.rows().stream()
                 .map(limit -> keys.contains(limit.key())
                                 && (limit.state() == ComplianceState.COMPLIES

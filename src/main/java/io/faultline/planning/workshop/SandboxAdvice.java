@@ -93,8 +93,11 @@ public class SandboxAdvice {
                         exported.notes(),
                         origin,
                         null));
-        facilitation.setOptions(
-                id, new EnvironmentOptions(cluster.isEmpty() ? InventoryClusters.UNNAMED : cluster, false, ""));
+        // Selecting the same cluster again would reset its second site and its other options.
+        String selected = cluster.isEmpty() ? InventoryClusters.UNNAMED : cluster;
+        if (!workshops.inputs(id, BrowserToken.NONE).cluster().equals(selected)) {
+            facilitation.setOptions(id, new EnvironmentOptions(selected, false, ""));
+        }
         need.ifPresent(wanted -> facilitation.editScenario(id, scenario -> {
             Map<Need, Demand> demands = new HashMap<>(scenario.demands());
             demands.merge(

@@ -30,8 +30,8 @@ class VerdictPropertiesTest {
         }
 
         assertThat(properties.violations()).isEmpty();
-        // A design may give way to one that is as good, but that must stay rare. It happens for seed 33.
-        assertThat(properties.displaced()).hasSizeLessThanOrEqualTo(Sweep.of(0, 1));
+        // Only for seed 33 does a design give way to one that is as good and needs no change.
+        assertThat(properties.displaced()).hasSize(Sweep.of(0, 1)).allMatch(entry -> entry.startsWith("seed 33,"));
         assertThat(properties.worsened()).isGreaterThan(Sweep.of(30, 100));
         assertThat(properties.applied()).isGreaterThan(Sweep.of(6, 20));
     }

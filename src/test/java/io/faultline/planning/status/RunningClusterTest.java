@@ -102,6 +102,14 @@ class RunningClusterTest {
     }
 
     @Test
+    void aMissedRtoIsNoLackOfSpareHosts() {
+        ResilienceStatus status = assess(threeNodes(24), "spareHosts: 1, needs: {unplannedHostFailure: {rto: 2m}}");
+
+        assertThat(status.row(HOST_FAILURE).verdict()).isEqualTo(NOT_COVERED);
+        assertThat(status.compliance().find("spareHosts").orElseThrow().state()).isEqualTo(ComplianceState.COMPLIES);
+    }
+
+    @Test
     void nothingIsCoveredWhileAVmIsOffline() {
         FabricState state = threeNodes(8);
 

@@ -8,6 +8,7 @@ import io.faultline.fabric.command.OperatorCommand;
 import io.faultline.fabric.command.PoolCommand;
 import io.faultline.fabric.command.ReplicationCommand;
 import io.faultline.fabric.host.Host;
+import io.faultline.fabric.replica.ReplicationState;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.DriveCondition;
 import io.faultline.fabric.storage.DriveUsage;
@@ -160,7 +161,8 @@ final class Fixes {
                     "The replica catches up with the changes that it missed.",
                     vm -> state.replicas()
                             .from(vm.id())
-                            .filter(one -> one.failover() == null)
+                            .filter(one ->
+                                    one.failover() == null && one.ends().primary() != ReplicationState.REPLICATING)
                             .isPresent(),
                     runs(ReplicationCommand.ResumeReplication.class::isInstance));
         }
