@@ -23,6 +23,8 @@ export class BenchDock extends LitElement {
   /** Set by the server while one of the tabs is open. */
   @property({ type: Boolean }) open = false;
 
+  /** Set by the server: the console is as low as it can be until its first output. */
+  @property({ type: Boolean }) small = false;
   @state() private mapHeight = loadMapHeight();
   @state() private available = 720;
   @state() private hasOutput = false;
@@ -85,9 +87,9 @@ export class BenchDock extends LitElement {
     return Math.max(this.minHeight, this.available - MIN_MAP);
   }
 
-  /** Depends only on the window, the tabs and the user's choice, so that output never moves the map. */
+  /** Depends only on the window, the tabs and the user's choice, so that only the first output of a small console moves the map. */
   private get height(): number {
-    const automatic = this.open ? Math.max(this.available * 0.46, Math.min(540, this.available - 400)) : Math.max(this.available * 0.6, Math.min(440, this.available - 220));
+    const automatic = this.small && !this.hasOutput && !this.open ? this.available - MIN_CLOSED : this.open ? Math.max(this.available * 0.46, Math.min(540, this.available - 400)) : Math.max(this.available * 0.6, Math.min(440, this.available - 220));
     return Math.round(Math.min(this.maxHeight, Math.max(this.minHeight, this.available - (this.mapHeight ?? automatic))));
   }
 

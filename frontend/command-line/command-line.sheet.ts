@@ -2,7 +2,7 @@ import { css } from 'lit';
 
 // A sheet of the shadow root only: as a .css file the build would also put it into the page.
 export const sheet = css`
-:host { display: grid; grid-template-rows: minmax(0, max-content) max-content; align-content: start; position: relative; min-height: 34px; box-sizing: border-box; container-type: inline-size; --paper: light-dark(#14181a, #0a0d0e); --chalk: #e6e9e7; --chalk-2: #a9b3b5; --rule: #4a5458; background: var(--paper); color: var(--chalk); font: 400 13px/20px var(--fl-mono); letter-spacing: -.01em; }
+:host { display: grid; grid-template-rows: minmax(0, max-content) max-content; align-content: start; position: relative; min-height: 34px; box-sizing: border-box; container-type: inline-size; --paper: light-dark(#14181a, #0a0d0e); --chalk: #e6e9e7; --chalk-2: #a9b3b5; --rule: #4a5458; background: var(--paper); color: var(--chalk); font: 400 var(--fl-console-size, 13px)/var(--fl-console-line, 20px) var(--fl-mono); letter-spacing: -.01em; }
 .scroll { position: relative; overflow: hidden auto; overflow-anchor: none; padding: 0 16px; scrollbar-color: var(--rule) transparent; scrollbar-width: thin; display: flex; flex-direction: column; }
 .scroll:focus-visible, .wide:focus-visible { outline: 2px solid #86b6ff; outline-offset: -2px; }
 .scroll > :first-child { margin-top: auto; }

@@ -84,6 +84,8 @@ const BRICK = 21;
 const MAX_ROWS = 6; // more VMs than that are bricks in two columns
 const ALWAYS_LISTED = 10; // VMs of one host
 const MAX_LISTED = 18;
+const FEW_VMS = 24; // as in a lab, which tells the learner to click them
+const MIN_SCALE = 0.8;
 const PORT = 20;
 export const SWITCH_HEIGHT = 40;
 export const MAX_SWITCHES = 3;
@@ -99,6 +101,17 @@ const levelOf = (w: number): Level => (w >= 160 ? 3 : w >= 96 ? 2 : w >= 48 ? 1 
 
 /** Places everything for a pane of the given size. Pure: the same view and size give the same picture. */
 export function layOut(view: MapView, paneWidth: number, paneHeight: number): Layout {
+  const usual = place(view, paneWidth, paneHeight, Infinity, ALWAYS_LISTED);
+  const overflows = (layout: Layout) => layout.height * layout.scale > paneHeight + 1;
+  if (Object.keys(view.vms).length <= FEW_VMS || !overflows(usual)) return usual;
+  // A crowded map gets smaller, and then counts its running VMs, before it scrolls.
+  const scale = Math.max(MIN_SCALE, paneHeight / usual.height);
+  const smaller = place(view, paneWidth, paneHeight, scale, ALWAYS_LISTED);
+  return overflows(smaller) ? place(view, paneWidth, paneHeight, scale, 2) : smaller;
+}
+
+/** Places everything at no more than a scale, and lists at least so many VMs of each host. */
+function place(view: MapView, paneWidth: number, paneHeight: number, maxScale: number, listed: number): Layout {
   const all = inOrder(view.hosts);
   const groups = groupsOf(view, all);
   const torn = groups.filter((g) => g.part).length > 1;
@@ -123,7 +136,7 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const gaps = (shelf: Group[]) => (columns(shelf) - 1) * gap + (shelf.length - 1) * (between - gap);
   const widest = Math.max(...shelves.map(gaps));
   const need = (w: number) => perLine * w + widest + 2 * (EDGE + inner);
-  const scale = dense ? 1 : zoom(paneWidth, paneHeight, need, all.length <= FEW);
+  const scale = dense ? 1 : Math.min(maxScale, zoom(paneWidth, paneHeight, need, all.length <= FEW));
   const [width, height] = [paneWidth / scale, paneHeight / scale];
 
   const span = Math.min(width - 2 * EDGE, Math.max(600, perLine * 290 + widest));
@@ -163,7 +176,7 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const below = slips + storage + (torn ? 14 : 8) + lanes;
   const shelfGap = labels ? 98 : lineGap;
   const breaks = (shelves.length - 1) * shelfGap + (lines - shelves.length) * lineGap;
-  const card = measureCard(view, all, level, w, (height - hostsTop - below - breaks) / lines);
+  const card = measureCard(view, all, level, w, (height - hostsTop - below - breaks) / lines, listed);
   const h = Math.max(card.h, abreastArrows ? Math.min(2, arrows.length) * ARROW_HEIGHT : 0);
   const used = hostsTop + lines * h + breaks + below;
   const down = Math.max(0, Math.min(48, (height - used) / 2 - 4));
@@ -215,8 +228,8 @@ interface Card {
   columns: number;
 }
 
-/** Makes the hosts as tall as the fullest one. A lab tells the learner to click VMs, so a low pane scrolls before it leaves one out. */
-function measureCard(view: MapView, all: Array<[string, HostView]>, level: Level, w: number, room: number): Card {
+/** Makes the hosts as tall as the fullest one. A low pane scrolls before it leaves out a listed VM, or one in trouble. */
+function measureCard(view: MapView, all: Array<[string, HostView]>, level: Level, w: number, room: number, listed: number): Card {
   if (level < 2) {
     const h = level === 0.5 ? Math.max(46, Math.min(76, room)) : Math.max(level === 1 ? 132 : 120, Math.min(150, room));
     return { h, head: 60, drives: 0, port: false, step: BRICK, slots: 0, columns: 1 };
@@ -235,7 +248,8 @@ function measureCard(view: MapView, all: Array<[string, HostView]>, level: Level
     return { h: fixed + most * step, head, drives, port, step, slots: most, columns: 1 };
   }
   const columns = level === 3 ? 2 : 1;
-  const slots = Math.min(most, Math.max(ALWAYS_LISTED, Math.min(MAX_LISTED, Math.floor((room - fixed - 18) / BRICK) * columns)));
+  const troubled = Math.max(...all.map(([name]) => on(view, name).filter((thing) => !isCalm(thing)).length));
+  const slots = Math.min(most, Math.max(listed, troubled, Math.min(MAX_LISTED, Math.floor((room - fixed - 18) / BRICK) * columns)));
   return { h: fixed + Math.ceil(slots / columns) * BRICK + (slots < most ? 18 : 0), head, drives, port, step: BRICK, slots, columns };
 }
 
@@ -348,9 +362,10 @@ function fill(box: HostBox, things: Array<{ name: string; vm: VmView; held: bool
 
 /** Those that need looking at come first; otherwise the order stays. */
 function byTrouble<T extends { vm: VmView; held: boolean }>(things: T[]): T[] {
-  const calm = (t: T) => (t.held || t.vm.kind === 'broker' || t.vm.belief.mark !== 'running' || t.vm.truth ? 0 : 1);
-  return [...things].sort((a, b) => calm(a) - calm(b));
+  return [...things].sort((a, b) => Number(isCalm(a)) - Number(isCalm(b)));
 }
+
+const isCalm = ({ vm, held }: { vm: VmView; held: boolean }) => !held && vm.kind !== 'broker' && vm.belief.mark === 'running' && !vm.truth;
 
 /** The key by which a row is selected. */
 export const rowKey = ({ name, vm, held }: Row): string => `${held ? 'held' : vm.kind === 'broker' ? 'broker' : 'vm'}:${name}`;

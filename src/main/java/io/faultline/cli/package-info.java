@@ -28,6 +28,7 @@
             "fabric",
             "kernel",
             "planning.design",
+            "planning.status",
             "planning.design :: *",
             "planning.result",
             "planning.result :: *",

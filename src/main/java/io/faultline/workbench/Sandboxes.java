@@ -21,7 +21,10 @@ import io.faultline.workbench.model.Beginning;
 import io.faultline.workbench.model.ImportedSandbox;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.SandboxHistory;
+import io.faultline.workbench.replay.Branch;
 import io.faultline.workbench.replay.Tasks;
 import io.faultline.workbench.store.AttemptDeletion;
 import io.faultline.workbench.store.AttemptTables;
@@ -53,8 +56,13 @@ final class Sandboxes {
 
     /// Opens a sandbox in the background. If the future is cancelled, no sandbox is left behind.
     <T> CompletableFuture<T> inBackground(PersonId owner, Supplier<T> open, Function<T, AttemptId> id) {
+        return inBackground(owner, request(owner), open, id);
+    }
+
+    private <T> CompletableFuture<T> inBackground(
+            PersonId owner, WorkRequest request, Supplier<T> open, Function<T, AttemptId> id) {
         var created = new CompletableFuture<AttemptId>();
-        CompletableFuture<T> result = gate.submit(request(owner), _ -> {
+        CompletableFuture<T> result = gate.submit(request, _ -> {
             T sandbox = open.get();
             created.complete(id.apply(sandbox));
             return sandbox;
@@ -65,6 +73,22 @@ final class Sandboxes {
             }
         });
         return result;
+    }
+
+    /// Opens a paused copy of anyone's sandbox in the background, without its console and its Undo.
+    CompletableFuture<AttemptId> copy(PersonId owner, Opening source, RetryPoint moment) {
+        Supplier<AttemptId> open = () -> {
+            Beginning beginning = around.tasks().of(source);
+            Branch branch = Branch.of(
+                    around.replay(),
+                    beginning,
+                    around.lines().written(source.id()),
+                    moment,
+                    new Branch.Knowledge(source.id(), List.of(), List.of(), false));
+            return new SeededAttempt(beginning, branch.run(), branch.lines(), branch.stretches(), List.of())
+                    .open(owner, around.wall().instant(), attempts, around, _ -> {});
+        };
+        return inBackground(owner, WorkRequest.of(WorkKind.SHARED_SANDBOX, WorkOwner.account(owner)), open, id -> id);
     }
 
     /// Opens an environment of the editor. It is small and has no commands, so it needs no slot.

@@ -22,6 +22,7 @@ import io.faultline.workbench.model.Closed;
 import io.faultline.workbench.model.CommandLine;
 import io.faultline.workbench.model.ImportedSandbox;
 import io.faultline.workbench.model.Opening;
+import io.faultline.workbench.model.Prepared;
 import io.faultline.workbench.model.Purpose;
 import io.faultline.workbench.model.RestrictedException;
 import io.faultline.workbench.model.Restrictions;

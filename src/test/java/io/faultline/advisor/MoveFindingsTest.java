@@ -18,7 +18,7 @@ class MoveFindingsTest {
     /// Those of this subject.
     private static final List<String> MOVES = List.of(
             "FB-017", "FB-018", "FB-019", "FB-020", "FB-021", "NW-010", "NW-011", "NW-012", "LM-035", "LM-036",
-            "LM-037", "CP-023", "CP-024", "CP-025", "CP-026", "CP-027");
+            "LM-037", "CP-025", "CP-026", "CP-027");
     private static final String PLAIN = """
             networks:
               - { name: Cluster network, role: cluster }
@@ -132,28 +132,13 @@ class MoveFindingsTest {
     }
 
     @Test
-    void nodesOfTwoMakersAreNamedWithTheirNodes() {
-        Reviewed fabric = mixed("Ice Lake", "Milan", "Off");
-        assertThat(fabric.says("CP-023"))
-                .singleElement()
-                .asString()
-                .contains("AMD Milan (HV02), Intel Ice Lake (HV01, HV03)");
-        assertThat(fabric.says("CP-024")).isEmpty();
-        assertThat(fabric.says("FB-020"))
+    void aVmWithOneCompatibleNodeIsNamed() {
+        assertThat(mixed("Ice Lake", "Milan", "Off").says("FB-020"))
                 .containsExactly(
                         "APP01 on HV01 can fail over to 2 nodes, but only one has a compatible processor for live migration."
                                 + " Keep that node available, or enable processor compatibility mode.");
-    }
-
-    @Test
-    void olderNodesAreNamedWhileTheModeIsOff() {
-        assertThat(mixed("Ice Lake", "Cascade Lake", "Off").says("CP-024"))
-                .singleElement()
-                .asString()
-                .contains("Intel Cascade Lake (HV02), Intel Ice Lake (HV01, HV03)")
-                .contains("1 of its VMs runs without processor compatibility mode");
         assertThat(mixed("Ice Lake", "Cascade Lake", "CommonClusterFeatureSet").rules())
-                .doesNotContain("CP-024", "CP-025", "FB-020");
+                .doesNotContain("CP-025", "FB-020");
     }
 
     @Test

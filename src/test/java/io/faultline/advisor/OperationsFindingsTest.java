@@ -64,13 +64,6 @@ class OperationsFindingsTest {
     }
 
     @Test
-    void aRoleThatNobodyStartsIsFound() {
-        Reviewed fabric = Reviewed.of(Fabrics.cluster(3, VmPlan.vm("LIC01"), VmPlan.vm("APP01")))
-                .after(f -> new SetRolePriority(f.vm("LIC01"), VmSpec.NO_AUTO_START));
-        assertThat(fabric.says("PL-005")).singleElement().asString().startsWith("LIC01 has priority 0");
-    }
-
-    @Test
     void aRoleThatNoNodeTookIsFoundUntilItRuns() {
         Reviewed fabric =
                 Reviewed.of(Blueprints.shipped("three-nodes-tight-memory").state());

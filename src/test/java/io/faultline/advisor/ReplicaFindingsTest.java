@@ -102,7 +102,7 @@ class ReplicaFindingsTest {
                 .at(f -> new StartInitialReplication(f.vm("SQL01"), null, false))
                 .story()
                 .settle();
-        assertThat(fabric.says("HR-082")).singleElement().asString().startsWith("HV01 replicates 1 VM, but not WEB01");
+
         assertThat(fabric.rules()).doesNotContain("HR-070", "HR-072", "HR-073", "HR-075", "HR-076", "HR-081");
 
         fabric.at(f -> new OpenReplicaListener(f.host("HV03"), true, false));

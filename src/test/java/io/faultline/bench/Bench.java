@@ -99,6 +99,7 @@ public final class Bench {
                         bench learners --costly N          200 pages, with and without N of them running costly scripts
                         bench learners --join              200 learners join a new server at once and start an exam
                         bench learners --mistakes          a class in which one command in five is mistyped
+                        bench learners --sandboxes         200 changing sandboxes, with and without their panel
                         bench learners --undo              Undo compared with opening the lab
                         bench learners --overload          an exam of 200 while 3,000 more pages and 20 assessments are requested
                         bench learners --postgresql        the same on H2 and on PostgreSQL, and the database load per learner

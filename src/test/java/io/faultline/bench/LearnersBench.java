@@ -30,6 +30,8 @@ final class LearnersBench {
     static void run(Options options) throws Exception {
         if (options.has("--costly")) {
             compareCostlyScripts(options);
+        } else if (options.has("--sandboxes")) {
+            SandboxPanelBench.run(options);
         } else if (options.has("--join")) {
             JoinBench.run(options);
         } else if (options.has("--undo")) {

@@ -37,8 +37,8 @@ import io.faultline.planning.workshop.TierRule;
 import io.faultline.planning.workshop.WorkshopId;
 import io.faultline.planning.workshop.WorkshopServicesFixture;
 import io.faultline.privacy.LearnerData;
-import io.faultline.workbench.Prepared;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Prepared;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Task;
 import java.math.BigDecimal;
@@ -134,6 +134,13 @@ public final class SchoolDay {
 
     private void recording() {
         var sandbox = room.bench.workbench.open(new Task.FreeBench("two-nodes-san"));
+        var sql = room.accounts.database.sql();
+        sql.sql("insert into sandbox_design values (?, 'format: faultline/scenario/1', 'advisor')")
+                .param(sandbox.value())
+                .update();
+        sql.sql("insert into sandbox_share values (?, ?, 0, 0, current_timestamp)")
+                .params("secret" + sandbox, sandbox.value())
+                .update();
         var started = room.get(SolutionRecordings.class).start(sandbox);
         room.bench.commit();
         var _ = started.orTimeout(1, TimeUnit.MINUTES).join();

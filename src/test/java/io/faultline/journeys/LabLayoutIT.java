@@ -21,8 +21,11 @@ class LabLayoutIT extends Journey {
         editor.start();
         assertThat(page.locator("fabric-map")).containsText("HV02");
         assertThat(page.locator(".bench-console")).hasCSS("width", "970px");
-        double top = page.locator("bench-dock").boundingBox().y;
+        double empty = page.locator("bench-dock").boundingBox().y;
         picture("layout-empty");
+        enter("Get-VMHost");
+        page.waitForCondition(() -> page.locator("bench-dock").boundingBox().y < empty);
+        double top = page.locator("bench-dock").boundingBox().y;
 
         enter("New-Cluster PROD -Node HV01, HV02; Set-ClusterQuorum -NoWitness; New-VM APP01 -ComputerName HV01");
         assertThat(page.locator("fabric-map")).containsText("APP01");

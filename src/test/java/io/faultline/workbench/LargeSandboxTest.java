@@ -18,6 +18,7 @@ import io.faultline.workbench.live.LiveAttempt;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.Opening;
 import io.faultline.workbench.model.Outcome;
+import io.faultline.workbench.model.Prepared;
 import io.faultline.workbench.model.RetryPoint;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;

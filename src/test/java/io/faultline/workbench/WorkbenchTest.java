@@ -17,6 +17,7 @@ import io.faultline.source.ProblemException;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Outcome;
+import io.faultline.workbench.model.Prepared;
 import io.faultline.workbench.model.Subscription;
 import io.faultline.workbench.model.Task;
 import java.util.List;

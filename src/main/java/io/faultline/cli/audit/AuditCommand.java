@@ -10,7 +10,7 @@ import io.faultline.cli.rules.RuleOptions;
 import io.faultline.cli.rules.UntestedRules;
 import io.faultline.cli.verdict.VerdictExit;
 import io.faultline.planning.assessment.compliance.ComplianceBuilder;
-import io.faultline.planning.assessment.current.CurrentCompliance;
+import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.report.ComplianceSections;
@@ -20,6 +20,8 @@ import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.ComplianceTable;
 import io.faultline.planning.result.compliance.ComplianceTable.Column;
 import io.faultline.planning.search.Assessor;
+import io.faultline.planning.status.ClusterAssessment;
+import io.faultline.planning.status.ResilienceStatus;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Compares every cluster of some inventories with a policy, without searching for designs.
 @Command(
@@ -98,13 +102,19 @@ public final class AuditCommand implements Callable<Integer> {
                                             .maybe(
                                                     "Add --policy FILE, or --rules with a policy rule; see policies.md in the manual.")));
         }
-        ComplianceTable table = audit(scenario, rules);
+        List<ResilienceStatus> statuses = new ArrayList<>();
+        ComplianceTable table = audit(scenario, rules, statuses::add);
         var untested = UntestedRules.of(advisor);
         switch (output) {
-            case TABLE ->
+            case TABLE -> {
                 System.out.print(untested.mark(ReportText.write(ComplianceSections.audit(table, basis(scenario)))));
+                for (int index = 0; index < statuses.size(); index++) {
+                    System.out.print(
+                            StatusReport.text(table.columns().get(index).name(), statuses.get(index)));
+                }
+            }
             case JSON ->
-                Answers.print(Stream.of(untested.mark(ComplianceJson.of(table))
+                Answers.print(Stream.of(untested.mark(json(table, statuses))
                         .put("policy", scenario.policy().name())
                         .put(
                                 "assessmentDate",
@@ -121,13 +131,21 @@ public final class AuditCommand implements Callable<Integer> {
         return fails ? VerdictExit.VERDICT_REACHED : 0;
     }
 
+    private static ObjectNode json(ComplianceTable table, List<ResilienceStatus> statuses) {
+        ObjectNode root = ComplianceJson.of(table);
+        for (int index = 0; index < statuses.size(); index++) {
+            StatusReport.addTo((ObjectNode) root.path("clusters").path(index), statuses.get(index));
+        }
+        return root;
+    }
+
     private static String basis(Scenario scenario) {
         String name = scenario.policy().name();
         return (name.isEmpty() ? "" : "Policy: " + name + ". ") + "Assessment date: "
                 + scenario.assessmentDate().orElseThrow() + ".";
     }
 
-    private ComplianceTable audit(Scenario scenario, Assessor rules) {
+    private ComplianceTable audit(Scenario scenario, Assessor rules, Consumer<ResilienceStatus> assessed) {
         List<Column> columns = new ArrayList<>();
         List<Path> sources = new ArrayList<>();
         for (Path inventory : inventories) {
@@ -139,7 +157,11 @@ public final class AuditCommand implements Callable<Integer> {
                 Environment environment = environments.get(index);
                 Stream.concat(environment.warnings().stream(), environment.scenario().warnings().stream())
                         .forEach(warning -> Answers.warn(name + ": " + warning));
-                columns.add(new Column(name, CurrentCompliance.of(environment, clusters.volumeBytes(name), rules)));
+                ResilienceStatus status = new ClusterAssessment(
+                                CurrentCluster.of(environment, clusters.volumeBytes(name), rules), rules)
+                        .calculate();
+                assessed.accept(status);
+                columns.add(new Column(name, status.compliance()));
                 sources.add(inventory);
                 if (columns.size() % CLUSTERS_PER_MESSAGE == 0) {
                     System.err.println("Checked " + Plural.grouped(columns.size(), "cluster") + "...");

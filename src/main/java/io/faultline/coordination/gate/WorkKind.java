@@ -46,6 +46,12 @@ public enum WorkKind {
             "start of the sandbox",
             WorkLimits.of(1, 30, 3).withLongestWait(ofMinutes(1)).withBudget(ofMinutes(1))),
 
+    /// A whole class opens a shared sandbox at once. Only small ones can be shared.
+    SHARED_SANDBOX(
+            "start of the sandbox",
+            WorkLimits.of(Math.max(2, processors() / 2), 500, 3)
+                    .withLongestWait(ofMinutes(2))
+                    .withBudget(ofMinutes(1))),
     COMMAND_REPLAY("replay", WorkLimits.of(1, 30, 3).withBudget(ofMinutes(1))),
 
     /// Is never refused, because the previous try is already read-only. An attempt has one retry at a time.

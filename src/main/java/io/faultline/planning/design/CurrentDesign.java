@@ -59,6 +59,16 @@ public final class CurrentDesign {
         return InfrastructureDesign.build(design.values().given(), scenario, architecture, design.limits());
     }
 
+    /// Returns a design under other requirements, for all of which it uses the technologies that it has in place.
+    public static InfrastructureDesign under(InfrastructureDesign design, Scenario scenario) {
+        Architecture architecture = architecture(
+                scenario,
+                design.topology(),
+                (outline, need) -> inPlace(
+                        need, outline, scenario, design.topology(), replicaTarget(scenario.actual(), outline.index())));
+        return InfrastructureDesign.build(design.values().given(), scenario, architecture, design.limits());
+    }
+
     private static Architecture architecture(
             Scenario scenario, Topology topology, BiFunction<GroupOutline, Need, @Nullable Technology> choice) {
         Map<Need, Technology> usual = new EnumMap<>(Need.class);

@@ -1,11 +1,14 @@
 package io.faultline.planning.simulation;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.result.failure.VmOutcome;
 import io.faultline.planning.result.verdict.SimulatedMiss;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// What a [LiveFailure] would do from one moment on. Running its commands at their times reproduces it.
 ///
@@ -22,9 +25,14 @@ public record FailureForecast(
         Optional<SimTime> failover,
         List<SimTime> changes,
         SimTime end,
-        List<Interruption> interruptions,
+        List<InterruptedVm> interruptions,
         List<SimulatedMiss> offline,
         String obstacle) {
+
+    /// A VM that stops responding.
+    ///
+    /// @param recovery from the start until it, or its replica, responds again; empty if it does not
+    public record InterruptedVm(String name, Optional<Duration> recovery, Duration dataLoss) {}
 
     /// Orders forecasts from the best to the worst.
     public static final Comparator<FailureForecast> SEVERITY = Comparator.<FailureForecast>comparingInt(
@@ -49,12 +57,49 @@ public record FailureForecast(
     /// Returns the most that a VM loses, as the time span of its lost writes.
     public Duration dataLoss() {
         return interruptions.stream()
-                .map(Interruption::dataLoss)
+                .map(InterruptedVm::dataLoss)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }
 
     public boolean isSurvived() {
         return offline.isEmpty() && obstacle.isEmpty();
+    }
+
+    /// Returns the forecast for some of the VMs, by name.
+    public FailureForecast only(Predicate<String> vms) {
+        return new FailureForecast(
+                failure,
+                commands,
+                failover,
+                changes,
+                end,
+                interruptions.stream().filter(vm -> vms.test(vm.name())).toList(),
+                offline.stream().filter(vm -> vms.test(vm.vm())).toList(),
+                obstacle);
+    }
+
+    /// Returns a result of a failure sweep as a forecast, without the VMs whose recovery is not simulated.
+    public static FailureForecast of(LiveFailure.Kind kind, FailureResult result) {
+        List<Outcome.Line> commands = result.commands().stream()
+                .map(line -> new Outcome.Line(line.at(), line.text()))
+                .toList();
+        List<VmOutcome> vms =
+                result.interrupted().stream().filter(VmOutcome::simulated).toList();
+        return new FailureForecast(
+                new LiveFailure(
+                        kind, result.failure().component(), commands.getFirst().text()),
+                commands,
+                commands.stream().skip(1).map(Outcome.Line::at).findFirst(),
+                List.of(),
+                commands.getLast().at(),
+                vms.stream()
+                        .map(vm -> new InterruptedVm(vm.vm(), vm.recovery(), vm.dataLoss()))
+                        .toList(),
+                vms.stream()
+                        .filter(VmOutcome::isLost)
+                        .flatMap(vm -> vm.miss().stream())
+                        .toList(),
+                "");
     }
 }

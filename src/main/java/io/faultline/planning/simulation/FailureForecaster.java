@@ -83,8 +83,7 @@ public final class FailureForecaster {
                         causes.ofOutage(vm.vm()),
                         run.state().replicas().from(vm.vm()).isPresent()))
                 .toList();
-        List<SimTime> changes =
-                run.outcome().moments().stream().map(Outcome.Moment::at).toList();
+        List<SimTime> changes = run.outcome().moments();
         SimTime start = run.commands().getFirst().at();
         SimTime end = Collections.max(Stream.concat(
                         changes.stream(),
@@ -99,7 +98,9 @@ public final class FailureForecaster {
                 run.operatorDelay().map(start::plus),
                 changes,
                 end,
-                run.interruptions(),
+                run.interruptions().stream()
+                        .map(vm -> new FailureForecast.InterruptedVm(vm.vm().title(), vm.recovery(), vm.dataLoss()))
+                        .toList(),
                 offline,
                 work.obstacle);
     }

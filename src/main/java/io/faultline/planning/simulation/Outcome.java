@@ -1,6 +1,5 @@
 package io.faultline.planning.simulation;
 
-import io.faultline.fabric.event.Event;
 import io.faultline.kernel.SimTime;
 import io.faultline.source.Quantity;
 import java.time.Duration;
@@ -15,7 +14,7 @@ import java.util.Optional;
 /// @param rpo     the most acknowledged writes that a VM lost, as time; zero when nothing was
 /// @param done    all that was typed, and when
 /// @param moments at which VMs went away or came back
-public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line> done, List<Moment> moments) {
+public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line> done, List<SimTime> moments) {
 
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
@@ -28,17 +27,13 @@ public record Outcome(String vm, Optional<Duration> rto, Duration rpo, List<Line
         }
     }
 
-    /// @param event with which it came about
-    /// @param away  VMs that did not answer then
-    public record Moment(SimTime at, Event event, int away) {}
-
     public Outcome {
         done = List.copyOf(done);
         moments = List.copyOf(moments);
     }
 
     /// Returns the longest outage and the greatest data loss among some VMs.
-    static Outcome worstOf(List<Services.Service> services, List<Line> done, List<Moment> moments) {
+    static Outcome worstOf(List<Services.Service> services, List<Line> done, List<SimTime> moments) {
         Optional<Services.Service> worst = services.stream()
                 .max(Comparator.comparing((Services.Service one) -> one.outage().orElse(FOR_EVER))
                         .thenComparing(Services.Service::lost));

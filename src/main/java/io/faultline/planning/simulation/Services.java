@@ -34,7 +34,7 @@ public final class Services implements Witness {
     public record Service(VmId vm, Optional<Duration> outage, Duration lost, boolean stopped) {}
 
     private final List<VmId> vms = new ArrayList<>();
-    private final List<Outcome.Moment> moments = new ArrayList<>();
+    private final List<SimTime> moments = new ArrayList<>();
     /// The service of each VM by the index of the VM, -1 for none.
     private final int[] of;
     private final long[] since;
@@ -101,22 +101,13 @@ public final class Services implements Witness {
             case ReplicationEvent _, MigrationEvent.MigrationPassStarted _ -> {}
             default -> lookAtAll(state, event.at());
         }
-        if (awayCount != before) {
-            addMoment(new Outcome.Moment(event.at(), event.event(), awayCount));
-        }
-    }
-
-    /// Keeps one moment per instant: its first event, with the count after its last.
-    private void addMoment(Outcome.Moment moment) {
-        if (!moments.isEmpty() && moments.getLast().at().equals(moment.at())) {
-            moments.add(new Outcome.Moment(moment.at(), moments.removeLast().event(), moment.away()));
-        } else {
-            moments.add(moment);
+        if (awayCount != before && (moments.isEmpty() || !moments.getLast().equals(event.at()))) {
+            moments.add(event.at());
         }
     }
 
     /// At which some went away or came back.
-    List<Outcome.Moment> moments() {
+    List<SimTime> moments() {
         return moments;
     }
 

@@ -4,6 +4,7 @@ import static io.faultline.planning.status.ResilienceVerdict.AT_RISK;
 import static io.faultline.planning.status.ResilienceVerdict.COVERED;
 import static io.faultline.planning.status.ResilienceVerdict.NOT_APPLICABLE;
 import static io.faultline.planning.status.ResilienceVerdict.NOT_COVERED;
+import static io.faultline.planning.status.ResilienceVerdict.PARTLY_COVERED;
 import static io.faultline.planning.status.ResilienceVerdict.UNKNOWN;
 
 import io.faultline.advisor.Demand;
@@ -11,21 +12,24 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.Option;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.Told;
+import io.faultline.advisor.Workload;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
+import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.design.StorageLayout;
-import io.faultline.planning.environment.Environment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.TopicSummary;
-import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
-import io.faultline.planning.result.verdict.VerdictText;
+import io.faultline.planning.result.verdict.VmCoverage;
+import io.faultline.units.Plural;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -33,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Words the design rules' verdicts on an environment as the rows of a status. Nothing here is simulated.
@@ -40,7 +45,7 @@ final class CalculatedRows {
     /// The rule on the loss of one node. The others on quorum concern more than a host failure.
     private static final String ONE_NODE_QUORUM = "DQU-002";
 
-    private final Environment environment;
+    private final CurrentCluster cluster;
     private final DesignResult assessed;
     private final Set<Need> required;
 
@@ -48,25 +53,35 @@ final class CalculatedRows {
     ///
     /// @param assessed the current design under [#withAllNeeds]
     /// @param required the needs that a scenario or a policy states
-    CalculatedRows(Environment environment, DesignResult assessed, Set<Need> required) {
-        this.environment = environment;
+    CalculatedRows(CurrentCluster cluster, DesignResult assessed, Set<Need> required) {
+        this.cluster = cluster;
         this.assessed = assessed;
         this.required = required;
     }
 
     /// Returns a scenario that asks for every situation, with the targets of its policy. The policy's other limits have
-    /// their own row, and must not fail these.
+    /// their own row, and must not fail these. A situation that only some workloads require stays theirs.
     static Scenario withAllNeeds(Scenario scenario) {
+        OrganizationPolicy policy = scenario.enforcedPolicy();
+        List<Need> wanted = scenario.together().wanted();
         Map<Need, Demand> demands = new EnumMap<>(Need.class);
         for (ResilienceTopic topic : ResilienceTopic.SITUATIONS) {
             Need need = topic.need().orElseThrow();
             Demand stated = scenario.demand(need);
-            demands.put(
-                    need,
-                    scenario.enforcedPolicy()
-                            .tighten(stated.wanted() == Told.YES ? stated : Demand.of(need, Told.YES)));
+            boolean asStated = stated.wanted() == Told.YES
+                    || (wanted.contains(need) && !policy.needs().containsKey(need));
+            demands.put(need, tighten(policy, asStated ? stated : Demand.of(need, Told.YES)));
         }
-        return scenario.withDemands(demands).withPolicy(OrganizationPolicy.NONE);
+        List<Workload> workloads = scenario.workloads().stream()
+                .map(workload -> workload.withDemands(workload.demands().values().stream()
+                        .filter(demand -> demands.containsKey(demand.need()))
+                        .collect(Collectors.toMap(Demand::need, demand -> tighten(policy, demand)))))
+                .toList();
+        return scenario.withDemands(demands).withWorkloads(workloads).withPolicy(OrganizationPolicy.NONE);
+    }
+
+    private static Demand tighten(OrganizationPolicy policy, Demand demand) {
+        return demand.wanted() == Told.YES ? policy.tighten(demand) : demand;
     }
 
     List<ResilienceRow> build() {
@@ -83,11 +98,21 @@ final class CalculatedRows {
     private ResilienceRow situation(ResilienceTopic topic) {
         Need need = topic.need().orElseThrow();
         RequirementSummary result = assessed.requirement(need).orElse(null);
-        if (result == null || environment.vms().isEmpty()) {
+        if (result == null || cluster.isIdle()) {
             return ResilienceRow.of(topic, NOT_APPLICABLE, "No VM is running.", List.of());
         }
         RequirementVerdict verdict = result.verdicts().getFirst();
         Technology technology = verdict.technology().orElse(null);
+        if (technology == null
+                && !(topic == ResilienceTopic.SITE_FAILURE ? cluster.isReplicationKnown() : cluster.isLayoutKnown())) {
+            return ResilienceRow.of(
+                    topic,
+                    UNKNOWN,
+                    topic == ResilienceTopic.SITE_FAILURE
+                            ? "Are the VMs replicated to a second site?"
+                            : "Are the hosts clustered, and on which storage?",
+                    List.of());
+        }
         if (technology == null) {
             String gap = topic == ResilienceTopic.SITE_FAILURE
                     ? "No VM has a replica, and no cluster spans two sites."
@@ -95,7 +120,8 @@ final class CalculatedRows {
             return ResilienceRow.of(topic, NOT_COVERED, gap, List.of()).withSuggestion(suggest(need), isExpected(need));
         }
         ResilienceRow row = switch (result.state()) {
-            case MET, MET_IF -> ResilienceRow.of(topic, COVERED, covered(technology, verdict), evidence(verdict));
+            case MET, MET_IF ->
+                withExempt(ResilienceRow.of(topic, COVERED, covered(technology, result), evidence(verdict)), result);
             case UNKNOWN -> ResilienceRow.of(topic, UNKNOWN, result.problem(), verdict.questions());
             case NOT_MET ->
                 ResilienceRow.of(
@@ -111,7 +137,7 @@ final class CalculatedRows {
 
     private boolean isExpected(Need need) {
         return required.contains(need)
-                || (environment.isClustered()
+                || (cluster.clustered() == Told.YES
                         && (need == Need.PLANNED_HOST_MAINTENANCE || need == Need.UNPLANNED_HOST_FAILURE));
     }
 
@@ -122,19 +148,39 @@ final class CalculatedRows {
                 reason.topic() == DesignTopic.CPU_CAPACITY
                         || (reason.topic() == DesignTopic.QUORUM
                                 && !reason.rule().equals(ONE_NODE_QUORUM));
+            case PLANNED_HOST_MAINTENANCE -> reason.topic() == DesignTopic.CPU_CAPACITY;
             case NO_EXTERNAL_SAN -> reason.topic() == DesignTopic.QUORUM;
             default -> false;
         });
     }
 
-    private static String covered(Technology technology, RequirementVerdict verdict) {
-        if (verdict.need() == Need.NO_EXTERNAL_SAN) {
+    /// Counts the VMs that a need is not required of, or that its technology does not support.
+    private ResilienceRow withExempt(ResilienceRow row, RequirementSummary result) {
+        int all = assessed.design().vms().size();
+        int covered = VmCoverage.of(result.verdicts(), all).coveredVms();
+        int required = (int) assessed.design().vms().stream()
+                .filter(vm -> assessed.design().group(vm).technologies().containsKey(result.need()))
+                .count();
+        int others = all - Math.min(covered, required);
+        return others == 0
+                ? row
+                : row.atBest(
+                        PARTLY_COVERED,
+                        row.summary() + " It leaves out "
+                                + (assessed.design().isVmCountKnown() ? Plural.grouped(others, "VM") : "some VMs")
+                                + ".");
+    }
+
+    private static String covered(Technology technology, RequirementSummary result) {
+        if (result.need() == Need.NO_EXTERNAL_SAN) {
             return technology.displayName() + " keeps the VMs running when a drive fails: RPO 0 s, RTO 0 s.";
         }
-        boolean interrupts =
-                verdict.rto().filter(rto -> rto.value().isPositive()).isPresent();
-        return technology.displayName()
-                + (interrupts ? ": " + VerdictText.worstCase(verdict) + "." : ", without downtime.");
+        if (result.rto().filter(rto -> !rto.value().isPositive()).isPresent()
+                || result.rpo().isEmpty()) {
+            return technology.displayName() + ", without downtime.";
+        }
+        return technology.displayName() + ": RPO " + result.rpo().orElseThrow().text() + ", RTO "
+                + result.rto().map(RecoveryFigure::text).orElse("not measured") + ".";
     }
 
     /// Returns the passed checks on which a verdict rests.
@@ -170,14 +216,17 @@ final class CalculatedRows {
     /// A pool survives the loss of a drive. On any other storage, only a replica brings a VM back.
     private ResilienceRow storage() {
         var topic = ResilienceTopic.STORAGE_FAILURE;
-        if (environment.vms().isEmpty() || assessed.design().storage().kind() == StorageLayout.Kind.POOL) {
+        if (cluster.isIdle() || assessed.design().storage().kind() == StorageLayout.Kind.POOL) {
             return situation(topic);
         }
-        List<String> unprotected = environment.placedVms().stream()
-                .filter(vm -> vm.source().replication() == null)
-                .map(PlacedVm::name)
-                .toList();
-        if (unprotected.isEmpty()) {
+        List<String> unprotected = cluster.vmsWithoutReplica();
+        boolean replicated = !cluster.vms().isEmpty() && unprotected.isEmpty();
+        boolean mirrored = assessed.scenario().have().told(ScenarioField.COPIED_DISKS) == Told.YES;
+        if (!replicated && !(cluster.isStorageKnown() && cluster.isReplicationKnown() && !mirrored)) {
+            return ResilienceRow.of(
+                    topic, UNKNOWN, "Is there a second copy of the disks outside their storage?", List.of());
+        }
+        if (replicated) {
             ResilienceRow site = situation(ResilienceTopic.SITE_FAILURE);
             boolean same =
                     site.verdict() == COVERED && site.technology().equals(Optional.of(Technology.HYPER_V_REPLICA));
@@ -188,11 +237,13 @@ final class CalculatedRows {
                             same ? site.rules() : List.of())
                     .withTechnology(Technology.HYPER_V_REPLICA);
         }
-        String gap = Phrases.shortList(unprotected) + (unprotected.size() == 1 ? " has" : " have")
+        String gap = (unprotected.size() == cluster.vms().size()
+                        ? "The VMs have"
+                        : Phrases.shortList(unprotected) + (unprotected.size() == 1 ? " has" : " have"))
                 + " no second copy outside one storage system.";
         return ResilienceRow.of(topic, NOT_COVERED, gap, List.of())
                 .withSuggestion(
-                        unprotected.size() < environment.vms().size()
+                        unprotected.size() < cluster.vms().size()
                                 ? Optional.of(Technology.HYPER_V_REPLICA)
                                 : suggest(Need.NO_EXTERNAL_SAN),
                         required.contains(Need.NO_EXTERNAL_SAN));
@@ -200,19 +251,16 @@ final class CalculatedRows {
 
     private ResilienceRow processors() {
         var topic = ResilienceTopic.PROCESSORS;
-        if (environment.hosts().size() == 1 || environment.vms().isEmpty()) {
+        if (cluster.hostCount() == 1 || cluster.isIdle()) {
             return ResilienceRow.of(
                     topic,
                     NOT_APPLICABLE,
-                    environment.vms().isEmpty() ? "No VM is running." : "There is only one host.",
+                    cluster.isIdle() ? "No VM is running." : "There is only one host.",
                     List.of());
         }
         TopicSummary summary = assessed.cpuSummary();
-        List<String> kinds = environment.hosts().stream()
-                .map(host -> host.processor()
-                        .filter(name -> !name.processor().generation().isEmpty())
-                        .map(name -> name.processor().words())
-                        .orElse(""))
+        List<String> kinds = assessed.scenario().have().processors().or(List.of()).stream()
+                .map(processor -> processor.generation().isEmpty() ? "" : processor.words())
                 .distinct()
                 .toList();
         boolean alike = kinds.size() == 1
@@ -227,7 +275,10 @@ final class CalculatedRows {
 
     private ResilienceRow quorum() {
         var topic = ResilienceTopic.QUORUM;
-        if (!environment.isClustered()) {
+        if (cluster.clustered() == Told.UNKNOWN) {
+            return ResilienceRow.of(topic, UNKNOWN, "Are the hosts clustered?", List.of());
+        }
+        if (cluster.clustered() == Told.NO) {
             return ResilienceRow.of(topic, NOT_APPLICABLE, "The hosts are not clustered.", List.of());
         }
         TopicSummary summary = assessed.quorumSummary();

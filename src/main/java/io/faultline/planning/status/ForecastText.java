@@ -5,7 +5,6 @@ import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.SimulatedMiss;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.simulation.FailureForecast;
-import io.faultline.planning.simulation.Interruption;
 import io.faultline.units.Plural;
 import java.util.List;
 
@@ -28,12 +27,12 @@ public final class ForecastText {
         if (!offline.isEmpty()) {
             return names(offline) + (offline.size() == 1 ? " stays off" : " stay off") + reason(offline);
         }
-        List<Interruption> stopped = forecast.interruptions();
+        List<FailureForecast.InterruptedVm> stopped = forecast.interruptions();
         if (stopped.isEmpty()) {
             return "no VM is interrupted.";
         }
         return (stopped.size() == 1
-                        ? stopped.getFirst().vm().title() + " returns"
+                        ? stopped.getFirst().name() + " returns"
                         : Plural.grouped(stopped.size(), "VM") + " return")
                 + " within " + VerdictText.measured(forecast.recoveryTime())
                 + (forecast.failover().isPresent() ? " after a manual failover" : "")

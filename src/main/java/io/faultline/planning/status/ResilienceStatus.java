@@ -7,15 +7,14 @@ import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What one cluster, or the standalone hosts, would survive.
 ///
 /// @param rows one for each topic
 /// @param compliance has no rows if no policy applies
 /// @param otherFindings what the live rules report that belongs to no row, the worst first
-/// @param offlineVms the VMs that should run but do not respond; no forecast includes them
-public record ResilienceStatus(
-        List<ResilienceRow> rows, PolicyCompliance compliance, List<Finding> otherFindings, List<String> offlineVms) {
+public record ResilienceStatus(List<ResilienceRow> rows, PolicyCompliance compliance, List<Finding> otherFindings) {
 
     public ResilienceRow row(ResilienceTopic topic) {
         return rows.stream().filter(row -> row.topic() == topic).findFirst().orElseThrow();
@@ -27,8 +26,7 @@ public record ResilienceStatus(
                         .map(row -> row.topic() == changed.topic() ? changed : row)
                         .toList(),
                 compliance,
-                otherFindings,
-                offlineVms);
+                otherFindings);
     }
 
     /// Returns the status with a row that a simulated failure has refuted, and with the limits that fall with it.
@@ -56,6 +54,15 @@ public record ResilienceStatus(
                                 limit.changes())
                         : limit)
                 .toList();
-        return new ResilienceStatus(with(failed).rows, new PolicyCompliance(limits), otherFindings, offlineVms);
+        return new ResilienceStatus(with(failed).rows, new PolicyCompliance(limits), otherFindings);
+    }
+
+    /// Returns whether the VMs that a need is required of are known to survive its situation.
+    public boolean covers(Need need) {
+        return rows.stream()
+                .anyMatch(row -> row.topic().need().equals(Optional.of(need))
+                        && row.topic() != ResilienceTopic.STORAGE_FAILURE
+                        && (row.verdict() == ResilienceVerdict.COVERED
+                                || row.verdict() == ResilienceVerdict.PARTLY_COVERED));
     }
 }

@@ -53,6 +53,7 @@ public enum ResilienceTopic {
         return switch (verdict) {
             case NOT_APPLICABLE -> "Not applicable";
             case COVERED -> this == PROCESSORS ? "Compatible" : this == QUORUM ? "Met" : "Covered";
+            case PARTLY_COVERED -> "Partly covered";
             case UNKNOWN -> "Unknown";
             case AT_RISK -> "At risk";
             case NOT_COVERED -> this == PROCESSORS ? "Not compatible" : this == QUORUM ? "Not met" : "Not covered";

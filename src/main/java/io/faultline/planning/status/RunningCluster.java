@@ -7,53 +7,36 @@ import static io.faultline.planning.status.ResilienceVerdict.NOT_COVERED;
 import static io.faultline.planning.status.ResilienceVerdict.UNKNOWN;
 
 import io.faultline.advisor.Advisor;
-import io.faultline.advisor.Demand;
 import io.faultline.advisor.Finding;
 import io.faultline.advisor.Holdings;
-import io.faultline.advisor.Need;
-import io.faultline.advisor.RuleCard;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.library.RuleFile;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.host.Host;
+import io.faultline.fabric.network.Network;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Snapshot;
-import io.faultline.planning.assessment.compliance.ComplianceBuilder;
-import io.faultline.planning.assessment.current.CurrentCompliance;
-import io.faultline.planning.environment.Environment;
+import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;
-import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.RequirementSummary;
-import io.faultline.planning.result.compliance.PolicyCompliance;
-import io.faultline.planning.result.verdict.MissCause;
 import io.faultline.planning.result.verdict.Phrases;
-import io.faultline.planning.result.verdict.RecoveryFigure;
-import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.search.Assessor;
-import io.faultline.planning.simulation.FailureForecast;
 import io.faultline.planning.simulation.FailureForecaster;
 import io.faultline.planning.simulation.LiveFailure;
 import io.faultline.planning.simulation.LiveFailures;
 import io.faultline.quorum.QuorumArithmetic;
 import io.faultline.units.Plural;
-import io.faultline.units.Units;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Assesses one cluster of a running environment, or its standalone hosts, at one moment. Not thread-safe.
 public final class RunningCluster {
@@ -63,14 +46,10 @@ public final class RunningCluster {
     private final Snapshot<FabricState> snapshot;
     private final FabricState state;
     private final Advisor advisor;
-    private final Scenario scenario;
-    private final InventoryClusters clusters;
-    private final Assessor rules;
+    private final List<String> disabledRules;
     private final String cluster;
-    /// What the inventory calls the cluster.
-    private final String name;
-    private final Environment environment;
-    private final DesignResult assessed;
+    private final CurrentCluster current;
+    private final ClusterAssessment assessment;
     private final List<HostId> hosts;
 
     /// Runs the design rules.
@@ -82,18 +61,16 @@ public final class RunningCluster {
         this.snapshot = snapshot;
         this.cluster = cluster;
         this.advisor = advisor;
-        this.scenario = scenario.forCluster(cluster);
+        disabledRules = scenario.forCluster(cluster).off();
         state = snapshot.state();
-        rules = new Assessor(advisor);
-        clusters = InventoryClusters.of(FabricInventory.of(state, snapshot.now()), rules.limits());
-        name = cluster.isEmpty() ? InventoryClusters.UNNAMED : cluster;
-        // A custom policy rule would fail every requirement.
-        List<String> off = Stream.concat(
-                        this.scenario.off().stream(),
-                        rules.customPolicyRules().stream().map(RuleCard::id))
-                .toList();
-        environment = environment(CalculatedRows.withAllNeeds(this.scenario).withOff(off));
-        assessed = rules.assessCurrent(environment.current());
+        var rules = new Assessor(advisor);
+        var clusters = InventoryClusters.of(FabricInventory.of(state, snapshot.now()), rules.limits());
+        String name = cluster.isEmpty() ? InventoryClusters.UNNAMED : cluster;
+        current = CurrentCluster.of(
+                clusters.environment(new EnvironmentOptions(name, false, ""), scenario),
+                clusters.volumeBytes(name),
+                rules);
+        assessment = new ClusterAssessment(current, rules);
         hosts = hosts(state, cluster);
     }
 
@@ -123,39 +100,29 @@ public final class RunningCluster {
                 .toList();
     }
 
-    private Environment environment(Scenario answers) {
-        return clusters.environment(new EnvironmentOptions(name, false, ""), answers);
-    }
-
     public List<HostId> hosts() {
         return hosts;
     }
 
     /// Returns the status by the design rules and the live rules, without a simulation.
     public ResilienceStatus calculate() {
-        Set<Need> required = EnumSet.noneOf(Need.class);
-        required.addAll(scenario.together().wanted());
-        required.addAll(scenario.enforcedPolicy().needs().keySet());
         List<Finding> findings = advisor.findings(state, snapshot.now(), hosts::contains).stream()
-                .filter(finding -> !scenario.off().contains(finding.rule()))
+                .filter(finding -> !disabledRules.contains(finding.rule()))
                 .toList();
         List<String> offline = offlineVms();
-        List<ResilienceRow> rows = new CalculatedRows(environment, assessed, required)
-                .build().stream()
-                        .map(this::withoutMisreading)
-                        .map(row -> row.topic() == ResilienceTopic.QUORUM ? withVotes(row) : withOffline(row, offline))
-                        .map(row -> withFindings(row, findings))
-                        .toList();
+        ResilienceStatus repaired = assessment.calculate();
+        List<ResilienceRow> rows = repaired.rows().stream()
+                .map(this::withoutMisreading)
+                .map(row -> row.topic() == ResilienceTopic.QUORUM ? withVotes(row) : withOffline(row, offline))
+                .map(row -> withFindings(row, findings))
+                .toList();
         return new ResilienceStatus(
                 rows,
-                ComplianceBuilder.hasLimits(scenario.policy(), rules)
-                        ? CurrentCompliance.of(environment(scenario), clusters.volumeBytes(name), rules)
-                        : PolicyCompliance.NONE,
+                repaired.compliance(),
                 findings.stream()
                         .filter(finding ->
                                 rows.stream().noneMatch(row -> row.rules().contains(finding)))
-                        .toList(),
-                offline);
+                        .toList());
     }
 
     /// An inventory describes stand-in storage as an ordinary array, and Site Recovery as Hyper-V Replica.
@@ -183,7 +150,7 @@ public final class RunningCluster {
                 .filter(vm -> LiveFailures.responds(state, vm))
                 .map(vm -> vm.id().title())
                 .collect(Collectors.toSet());
-        return environment.placedVms().stream()
+        return current.vms().stream()
                 .map(vm -> vm.source().name())
                 .filter(vm -> !responding.contains(vm))
                 .toList();
@@ -192,9 +159,7 @@ public final class RunningCluster {
     private static ResilienceRow withOffline(ResilienceRow row, List<String> offline) {
         return offline.isEmpty() || row.verdict() == NOT_APPLICABLE || !ResilienceTopic.SITUATIONS.contains(row.topic())
                 ? row
-                : row.atBest(
-                        AT_RISK,
-                        Phrases.shortList(offline) + (offline.size() == 1 ? " is" : " are") + " already offline.");
+                : row.atBest(AT_RISK, describe(offline));
     }
 
     /// The design rules count the votes as if every node were up.
@@ -213,6 +178,15 @@ public final class RunningCluster {
         if (!undetected.isEmpty()) {
             return row.atBest(
                     AT_RISK, "The cluster has not yet noticed the loss of " + Phrases.shortList(undetected) + ".");
+        }
+        // Heartbeats can use any cluster network, so they are lost only if every one loses packets.
+        List<Network> heartbeats =
+                state.networks(own.id()).stream().filter(Network::usedByCluster).toList();
+        if (hosts.size() > 1
+                && !heartbeats.isEmpty()
+                && heartbeats.stream()
+                        .noneMatch(network -> network.up() && network.line().lossPercent() == 0)) {
+            return row.atBest(AT_RISK, "No cluster network carries the heartbeats without loss.");
         }
         QuorumArithmetic votes = QuorumArithmetic.of(state, own);
         return row.atBest(
@@ -267,86 +241,25 @@ public final class RunningCluster {
     ///
     /// @param checkpoint is called between steps, and throws if the work must stop
     public ResilienceStatus simulate(ResilienceStatus status, ResilienceTopic topic, Runnable checkpoint) {
-        ResilienceRow row = status.row(topic);
-        var forecaster =
-                new FailureForecaster(snapshot, hosts, assessed.design().get(ScenarioField.DECISION));
-        List<FailureForecast> forecasts = row.verdict() == NOT_APPLICABLE
-                ? List.of()
-                : failures(state, cluster, topic).stream()
-                        .map(failure -> forecaster.forecast(failure, checkpoint))
-                        .toList();
-        if (forecasts.isEmpty()) {
+        if (status.row(topic).verdict() == NOT_APPLICABLE) {
             return status;
         }
-        FailureForecast worst = forecasts.stream()
-                .filter(forecast -> !meets(topic, forecast))
-                .max(FailureForecast.SEVERITY)
-                .orElseGet(() -> Collections.max(forecasts, FailureForecast.SEVERITY));
-        ResilienceRow simulated = row.withForecast(worst);
-        if (meets(topic, worst)) {
-            return status.with(row.verdict() == COVERED ? withWorseFigures(simulated, worst) : simulated);
-        }
-        // The rule has the cause of an interruption that the simulation only measures.
-        boolean explained = row.verdict() == NOT_COVERED && worst.isSurvived();
-        ResilienceStatus failed =
-                status.withFailed(explained ? simulated : simulated.atBest(NOT_COVERED, describeMiss(topic, worst)));
-        return forecasts.stream()
-                .filter(forecast -> topic == ResilienceTopic.HOST_FAILURE
-                        && failed.row(ResilienceTopic.QUORUM).verdict() != NOT_COVERED
-                        && forecast.offline().stream().anyMatch(vm -> vm.cause() == MissCause.QUORUM_LOST))
-                .findFirst()
-                .map(lost -> failed.with(failed.row(ResilienceTopic.QUORUM)
-                        .atBest(NOT_COVERED, "If " + lost.failure().describe() + ", the cluster loses quorum.")))
-                .orElse(failed);
+        var forecaster = new FailureForecaster(snapshot, hosts, assessment.decisionTime());
+        ResilienceStatus simulated = assessment.withForecasts(
+                status,
+                topic,
+                failures(state, cluster, topic).stream()
+                        .map(failure -> forecaster.forecast(failure, checkpoint))
+                        .toList());
+        // A forecast has only the VMs that respond at its start.
+        ResilienceRow row = simulated.row(topic);
+        List<String> offline = offlineVms();
+        return offline.isEmpty() || row.summary().equals(status.row(topic).summary())
+                ? simulated
+                : simulated.with(row.atBest(row.verdict(), describe(offline) + " " + row.summary()));
     }
 
-    private boolean meets(ResilienceTopic topic, FailureForecast forecast) {
-        return forecast.isSurvived()
-                && (forecast.failure().kind().isPlanned()
-                        ? forecast.interruptions().isEmpty()
-                        : missedTarget(topic, forecast).isEmpty());
-    }
-
-    private Optional<String> missedTarget(ResilienceTopic topic, FailureForecast forecast) {
-        Demand demand = assessed.scenario().demand(topic.need().orElseThrow());
-        return demand.rto()
-                .optional()
-                .filter(rto -> forecast.recoveryTime().compareTo(rto) > 0)
-                .map(rto -> "RTO of " + Units.duration(rto))
-                .or(() -> demand.rpo()
-                        .optional()
-                        .filter(rpo -> forecast.dataLoss().compareTo(rpo) > 0)
-                        .map(rpo -> "RPO of " + Units.duration(rpo)));
-    }
-
-    private String describeMiss(ResilienceTopic topic, FailureForecast forecast) {
-        return ForecastText.describe(forecast)
-                + missedTarget(topic, forecast)
-                        .filter(_ -> forecast.isSurvived())
-                        .map(target -> " That misses the " + target + ".")
-                        .orElse("");
-    }
-
-    /// A row shows the rules' worst case, unless the simulation has exceeded it or the rules have none.
-    private ResilienceRow withWorseFigures(ResilienceRow row, FailureForecast worst) {
-        Need need = row.topic() == ResilienceTopic.STORAGE_FAILURE
-                ? Need.SITE_DISASTER
-                : row.topic().need().orElseThrow();
-        Optional<RequirementSummary> result = assessed.requirement(need)
-                .filter(known -> known.verdicts().getFirst().technology().equals(row.technology()));
-        Duration rpo = result.flatMap(RequirementSummary::rpo)
-                .map(RecoveryFigure::value)
-                .orElse(Duration.ZERO);
-        Duration rto = result.flatMap(RequirementSummary::rto)
-                .map(RecoveryFigure::value)
-                .orElse(Duration.ZERO);
-        if (worst.dataLoss().compareTo(rpo) <= 0 && worst.recoveryTime().compareTo(rto) <= 0) {
-            return row;
-        }
-        return row.atBest(
-                COVERED,
-                row.technology().map(Technology::displayName).orElse("Recovery") + ": RPO "
-                        + VerdictText.measured(Collections.max(List.of(rpo, worst.dataLoss()))) + ", RTO "
-                        + VerdictText.measured(Collections.max(List.of(rto, worst.recoveryTime()))) + ".");
+    private static String describe(List<String> offline) {
+        return Phrases.shortList(offline) + (offline.size() == 1 ? " is" : " are") + " already offline.";
     }
 }

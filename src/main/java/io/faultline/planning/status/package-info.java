@@ -1,7 +1,7 @@
 /// Answers what a cluster would survive now. The design rules judge its configuration, the live rules its present
 /// state, and simulated failures can only make a verdict worse.
 ///
-/// Start at [io.faultline.planning.status.RunningCluster].
+/// Start at [io.faultline.planning.status.ClusterAssessment].
 @NullMarked
 @ApplicationModule(
         allowedDependencies = {

@@ -9,7 +9,6 @@ import io.faultline.advisor.Told;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.inventory.Inventory;
-import io.faultline.planning.status.RunningCluster;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
 import java.time.InstantSource;
@@ -48,13 +47,13 @@ public class SandboxAdvice {
         this.clock = clock;
     }
 
-    /// Returns a scenario without requirements, under the server's policy if that applies to the caller.
+    /// Returns a sandbox's requirements as of today, under the server's policy if that applies to the caller.
     @ForSignedIn
-    public Scenario requirements() {
+    public Scenario requirements(Scenario own) {
         return policy.find()
                 .filter(_ -> !policy.isSuspendedFor(current.require().id()))
-                .map(standard -> standard.applyTo(RunningCluster.NO_REQUIREMENTS))
-                .orElse(RunningCluster.NO_REQUIREMENTS)
+                .map(standard -> standard.applyTo(own))
+                .orElse(own)
                 .withDefaultDate(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
     }
 

@@ -19,6 +19,11 @@ public final class BenchDock extends Component {
         place(part, "panels");
     }
 
+    /// Keeps the console low until it has output.
+    public void startSmall() {
+        getElement().setAttribute("small", true);
+    }
+
     /// Makes room for an open tab.
     public void setPanelOpen(boolean open) {
         getElement().setAttribute("open", open);

@@ -52,6 +52,7 @@ final class BenchLayout extends Div {
         var column = new Div(scrolling, tools);
         column.addClassName("sandbox-column");
         text.add(column);
+        dock.startSmall();
         hasStatus = true;
     }
 

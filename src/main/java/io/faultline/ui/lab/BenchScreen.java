@@ -18,6 +18,7 @@ import io.faultline.lab.Mode;
 import io.faultline.planning.runbook.Runbook;
 import io.faultline.planning.workshop.RunbookRehearsals;
 import io.faultline.planning.workshop.SandboxAdvice;
+import io.faultline.planning.workshop.SandboxDesigns;
 import io.faultline.planning.workshop.WorkshopSandboxes;
 import io.faultline.ui.authoring.RecordingBar;
 import io.faultline.ui.exam.ExamBanner;
@@ -26,6 +27,7 @@ import io.faultline.ui.lab.sandbox.RehearsalSession;
 import io.faultline.ui.lab.sandbox.RehearsalStorage;
 import io.faultline.ui.lab.sandbox.RunbookPane;
 import io.faultline.ui.lab.sandbox.SandboxTools;
+import io.faultline.ui.lab.sandbox.ShareDialog;
 import io.faultline.ui.lab.status.ResiliencePanel;
 import io.faultline.ui.lab.status.StatusServices;
 import io.faultline.ui.lab.tour.TourPage;
@@ -38,8 +40,10 @@ import io.faultline.ui.shell.Later;
 import io.faultline.ui.shell.MainLayout;
 import io.faultline.ui.shell.PageGuard;
 import io.faultline.ui.shell.signin.TourLink;
+import io.faultline.ui.workshop.flow.Projector;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Drafts;
+import io.faultline.workbench.SandboxShares;
 import io.faultline.workbench.SavedEnvironments;
 import io.faultline.workbench.TourProgress;
 import io.faultline.workbench.Workbench;
@@ -75,6 +79,10 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
     private final InstantSource clock;
     private final Div head = new Div();
     private final Div act = new Div();
+    /// Outlives a try, so that Undo does not end the presentation.
+    private final Projector present = new Projector("Present");
+    private final Div actions = new Div(present, act);
+    private final SandboxShares shares;
     private @Nullable BenchFace open;
     private @Nullable BenchFace shown;
     private @Nullable Feed feed;
@@ -90,6 +98,8 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
             SavedEnvironments environments,
             Advisors advisors,
             SandboxAdvice advice,
+            SandboxDesigns designs,
+            SandboxShares shares,
             Labs labs,
             Drafts drafts,
             RunbookRehearsals rehearsals,
@@ -105,11 +115,13 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         this.workbench = workbench;
         this.drafts = drafts;
         this.environments = environments;
-        this.status = new StatusServices(advisors, workbench, advice);
+        this.status = new StatusServices(advisors, workbench, advice, designs);
+        this.shares = shares;
         this.labs = labs;
 
         addClassName("bench-screen");
         head.addClassName("grow");
+        actions.addClassName("bench-actions");
     }
 
     @Override
@@ -119,7 +131,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
 
     @Override
     public Component act() {
-        return act;
+        return actions;
     }
 
     @Override
@@ -293,6 +305,12 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         head.removeAll();
         act.removeAll();
         head.add(new LabPosition(bench.attempt(), labs), bench.head());
+        present.setVisible(bench instanceof BenchPage && bench.attempt().mode() != Mode.EXAM);
+        if (bench instanceof OpenBench
+                && !bench.attempt().isReadOnly()
+                && SandboxShares.isShareable(bench.attempt().task())) {
+            act.add(ShareDialog.button(shares, bench.attempt()));
+        }
         act.add(bench.act());
         add(bench);
     }
@@ -374,6 +392,7 @@ public class BenchScreen extends Div implements BeforeEnterObserver, HasDynamicT
         banner = null;
         undo = null;
         visits++;
+        present.setVisible(false);
         removeAll();
         head.removeAll();
         act.removeAll();

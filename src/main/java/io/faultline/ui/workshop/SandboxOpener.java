@@ -8,11 +8,12 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.ui.work.PageTask;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.workbench.Prepared;
 import io.faultline.workbench.model.AttemptId;
+import io.faultline.workbench.model.Prepared;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Takes the facilitator to a new sandbox, or says why it was not opened.
@@ -21,6 +22,12 @@ public final class SandboxOpener {
     private SandboxOpener() {}
 
     public static void open(ActionStatus status, Supplier<CompletableFuture<AttemptId>> sandbox) {
+        open(status, sandbox, _ -> {});
+    }
+
+    /// Does the same, and passes the new sandbox to a listener before its page is entered.
+    public static void open(
+            ActionStatus status, Supplier<CompletableFuture<AttemptId>> sandbox, Consumer<AttemptId> beforeEntering) {
         UI ui = UI.getCurrent();
 
         status.getElement().executeJs("this.scrollIntoView({block: 'nearest'})");
@@ -35,6 +42,7 @@ public final class SandboxOpener {
         new PageTask(status).start(work, status::show, opened -> {
             List<String> problems = PageTask.problemsOf(opened, Problem::message);
             if (problems.isEmpty()) {
+                beforeEntering.accept(opened.join());
                 ui.navigate("bench/" + opened.join());
             } else {
                 status.fail("The sandbox was not opened. " + problems.getFirst());

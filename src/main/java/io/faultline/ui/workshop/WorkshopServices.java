@@ -6,6 +6,7 @@ import io.faultline.account.person.Person;
 import io.faultline.planning.workshop.Facilitation;
 import io.faultline.planning.workshop.Participation;
 import io.faultline.planning.workshop.RunbookRehearsals;
+import io.faultline.planning.workshop.SandboxDesigns;
 import io.faultline.planning.workshop.ServerPolicy;
 import io.faultline.planning.workshop.WorkshopChanges;
 import io.faultline.planning.workshop.Workshops;
@@ -29,6 +30,7 @@ public record WorkshopServices(
         Facilitation facilitation,
         Participation participation,
         RunbookRehearsals rehearsals,
+        SandboxDesigns designs,
         RunbookSimulations runbooks,
         WorkshopChanges changes,
         Advisors advisors,

@@ -57,6 +57,14 @@ public final class Learner {
         return new Learner(joinClass(server, code, name), name, "", "lab=" + lab);
     }
 
+    static Learner joinSandbox(URI server, String code, String name) throws IOException, InterruptedException {
+        return new Learner(joinClass(server, code, name), name, "", "free");
+    }
+
+    void showPanel(boolean shown) throws IOException, InterruptedException {
+        page.click(shown ? "Expand the panel" : "Collapse the panel");
+    }
+
     /// Returns a browser in which a new learner is signed in.
     static Browser joinClass(URI server, String code, String name) throws IOException, InterruptedException {
         return joinClass(new Browser(server), "", code, name);

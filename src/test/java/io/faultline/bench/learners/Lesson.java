@@ -38,6 +38,8 @@ public final class Lesson implements AutoCloseable {
     private final AtomicInteger costlyScripts = new AtomicInteger();
     private volatile boolean costly;
     private volatile boolean mistakes;
+    private volatile List<String> lines = LessonCommands.LINES;
+    private volatile boolean sandboxes;
     private final List<Learner> learners = new ArrayList<>();
     private final ExecutorService typists = Executors.newVirtualThreadPerTaskExecutor();
     private final ConcurrentLinkedQueue<Duration> answers = new ConcurrentLinkedQueue<>();
@@ -56,6 +58,21 @@ public final class Lesson implements AutoCloseable {
     /// searched for while a question is open.
     public void makeMistakes() {
         mistakes = true;
+    }
+
+    /// Makes those who join from now on open the sandbox, and change it with every line.
+    public void useSandboxes() {
+        sandboxes = true;
+        lines = LessonCommands.LINES.stream()
+                .filter(line -> !line.startsWith("Get-"))
+                .toList();
+    }
+
+    /// Expands or collapses the panel of every sandbox. A collapsed one assesses nothing.
+    public void showPanels(boolean shown) throws IOException, InterruptedException {
+        for (Learner learner : learners) {
+            learner.showPanel(shown);
+        }
     }
 
     /// Makes the scripters run costly scripts without a pause, or stops them with Ctrl+C.
@@ -91,7 +108,10 @@ public final class Lesson implements AutoCloseable {
                 int seat = number;
                 String code = server.classCode();
                 coming.add(doors.submit(() -> {
-                    Learner learner = Learner.join(URI.create(server.url()), code, name, LAB);
+                    URI address = URI.create(server.url());
+                    Learner learner = sandboxes
+                            ? Learner.joinSandbox(address, code, name)
+                            : Learner.join(address, code, name, LAB);
                     if (mistakes) {
                         learner.skipFirstQuestion();
                     }
@@ -142,8 +162,7 @@ public final class Lesson implements AutoCloseable {
             long start = System.nanoTime();
             try {
                 boolean wrong = mistakes && line % LINES_PER_MISTAKE == 0;
-                answers.add(learner.type(
-                        wrong ? LessonCommands.MISTAKE : LessonCommands.LINES.get(line % LessonCommands.LINES.size())));
+                answers.add(learner.type(wrong ? LessonCommands.MISTAKE : lines.get(line % lines.size())));
             } catch (TimeoutException never) {
                 unanswered.incrementAndGet();
             }

@@ -115,7 +115,7 @@ class RunningClusterTest {
 
         ResilienceStatus status = assess(state, "", new Incident.FailHost(host(state, 0)));
 
-        assertThat(status.offlineVms()).containsExactly("SQL01");
+        assertThat(status.row(HOST_FAILURE).summary()).contains("offline", "SQL01");
         assertThat(ResilienceTopic.SITUATIONS)
                 .noneMatch(topic -> status.row(topic).verdict() == COVERED);
         assertThat(status.row(QUORUM).verdict()).isGreaterThan(COVERED);

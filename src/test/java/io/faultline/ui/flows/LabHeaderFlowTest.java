@@ -18,7 +18,7 @@ class LabHeaderFlowTest extends BrowserlessFlow {
         SimulatedBrowser learner = open("Hedda Header", LAB);
 
         assertThat(learner.texts(".bar").getFirst())
-                .matches("Faultline Course Unit 2 of 9 Patch .* 0 of \\d+ tasks Help Undo Submit Menu");
+                .matches("Faultline Course Unit 2 of 9 Patch .* 0 of \\d+ tasks Help Present Undo Submit Menu");
         assertThat(menu(learner))
                 .contains("Guided · Practice attempt · Saved", "0 of 100 points", "What would it survive?", "Glossary")
                 .contains("Manual", "Keyboard shortcuts", "dark theme", "Hedda Header", "Sign out")

@@ -49,16 +49,13 @@ public final class CurrentCompliance {
                 .filter(one ->
                         one.freePercent() < all.map(VolumeSpace::freePercent).orElse((double) headroom))
                 .ifPresent(others::add);
-        boolean layoutKnown = facts.failover() == Told.NO
-                || (facts.failover() == Told.YES && !facts.storage().isEmpty());
-        boolean replicationKnown = facts.isReplicationReported() || facts.have.secondSite() == Told.NO;
         return ComplianceBuilder.build(
                 new ComplianceSubject(
                         CurrentDesign.withRequirements(withoutRequirements(facts.design), FAILURES),
                         true,
                         others,
-                        layoutKnown,
-                        replicationKnown,
+                        facts.isLayoutKnown(),
+                        facts.isReplicationKnown(),
                         List.of()),
                 rules);
     }

@@ -266,4 +266,14 @@ final class EnvironmentFacts {
     List<String> unstarted() {
         return names(vm -> !vm.running() && isMemoryKnown());
     }
+
+    /// Returns whether it is known if the hosts are clustered, and on which storage.
+    boolean isLayoutKnown() {
+        return failover() == Told.NO || (failover() == Told.YES && !storage().isEmpty());
+    }
+
+    /// Returns whether the absence of replicas means that there are none.
+    boolean isReplicationKnown() {
+        return isReplicationReported() || have.secondSite() == Told.NO;
+    }
 }

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,24 +53,22 @@ public final class OverviewBuilder {
     private final CurrentChecks checks;
     private final PolicyCompliance compliance;
 
-    private OverviewBuilder(EnvironmentFacts facts, DesignRuleRunner rules) {
-        this.facts = facts;
-        checks = new CurrentChecks(facts, rules);
-        compliance = CurrentCompliance.of(facts, rules);
+    public OverviewBuilder(CurrentCluster cluster) {
+        facts = cluster.facts;
+        checks = new CurrentChecks(facts, cluster.rules);
+        compliance = cluster.compliance();
     }
 
     /// Checks an imported cluster.
     ///
     /// @param volumeBytes the total size of its shared volumes
     public static OverviewBuilder of(Environment environment, Optional<Long> volumeBytes, DesignRuleRunner rules) {
-        return new OverviewBuilder(
-                new EnvironmentFacts(environment.current(), Optional.of(environment), volumeBytes, rules.limits()),
-                rules);
+        return new OverviewBuilder(CurrentCluster.of(environment, volumeBytes, rules));
     }
 
     /// Checks a typed environment, without growth or planned hosts.
     public static OverviewBuilder of(Scenario scenario, DesignRuleRunner rules) {
-        return new OverviewBuilder(EnvironmentFacts.of(scenario, rules.limits()), rules);
+        return new OverviewBuilder(CurrentCluster.of(scenario, rules));
     }
 
     /// Returns the overview.
@@ -77,8 +76,22 @@ public final class OverviewBuilder {
     /// @param current the result of the current design; empty until it is calculated, and without an inventory
     /// @param results the failures of the current state that have been simulated so far
     public EnvironmentOverview build(Optional<DesignResult> current, List<FailureResult> results) {
-        List<RequirementSummary> unmet =
-                current.map(today -> today.withSweep(results).failed()).orElse(List.of());
+        return build(current, results, compliance, _ -> false);
+    }
+
+    /// Returns the overview beside a status.
+    ///
+    /// @param judged the compliance after the simulated failures
+    /// @param survived the requirements that fail only for a limit of the policy, which the headline names anyway
+    public EnvironmentOverview build(
+            Optional<DesignResult> current,
+            List<FailureResult> results,
+            PolicyCompliance judged,
+            Predicate<Need> survived) {
+        List<RequirementSummary> unmet = current.stream()
+                .flatMap(today -> today.withSweep(results).failed().stream())
+                .filter(requirement -> !survived.test(requirement.need()))
+                .toList();
         Optional<FailureResult> worst = worstHostFailure(results);
         Map<String, String> offline = worst.map(this::offline).orElse(Map.of());
         boolean recovers = worst.map(result -> result.notReturning() == 0 && !result.needsOperator())
@@ -90,7 +103,7 @@ public final class OverviewBuilder {
         boolean idle = facts.imported.isPresent() && facts.design.vms().isEmpty();
         var capacity = new CapacityFigures(facts, checks);
         return new EnvironmentOverview(
-                compliance.violation().map(text -> text + " ").orElse("")
+                judged.violation().map(text -> text + " ").orElse("")
                         + (idle ? "No VM runs on these hosts." : headline(offline, recovers, unmet)),
                 describe()
                         + facts.imported
@@ -105,7 +118,7 @@ public final class OverviewBuilder {
                 capacity.allUp(),
                 capacity.oneDown(worst, recovers),
                 worst,
-                compliance);
+                judged);
     }
 
     /// Returns nothing until all hosts are simulated, or if the result follows from an assumed size, cluster or

@@ -2,6 +2,7 @@ package io.faultline.planning.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.planning.assessment.compliance.ComplianceBuilder;
+import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.assessment.current.CurrentCompliance;
 import io.faultline.planning.assessment.current.OverviewBuilder;
 import io.faultline.planning.environment.InventoryClusters;
@@ -9,11 +10,10 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.ComplianceTable;
 import io.faultline.planning.result.compliance.PolicyCompliance;
-import io.faultline.planning.result.current.EnvironmentOverview;
-import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.search.Assessor;
+import io.faultline.planning.status.ClusterAssessment;
 import io.faultline.planning.workshop.InventoryReplacement;
 import io.faultline.planning.workshop.WorkshopInputs;
 import java.util.ArrayList;
@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,18 +39,18 @@ public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
         return WorkshopDesigns.of(inputs, advisor, analyses, progress);
     }
 
-    /// Checks the environment as it is, which takes one run of the design rules and needs no requirements.
+    /// Checks the environment as it is, which takes a few runs of the design rules and needs no requirements.
     ///
-    /// @return the overview for the current design's result and failures; empty if the inventory is invalid
-    public Optional<BiFunction<Optional<DesignResult>, List<FailureResult>, EnvironmentOverview>> today(
-            WorkshopInputs inputs) {
+    /// @return empty if the inventory is invalid
+    public Optional<TodayAssessment> today(WorkshopInputs inputs) {
         var rules = new Assessor(advisor);
         return inputs.inventory()
                 .map(inventory -> inputs.environment()
-                        .map(environment -> OverviewBuilder.of(
+                        .map(environment -> CurrentCluster.of(
                                 environment, InventoryClusters.of(inventory).volumeBytes(inputs.cluster()), rules)))
-                .orElseGet(() -> Optional.of(OverviewBuilder.of(inputs.scenario(), rules)))
-                .map(builder -> builder::build);
+                .orElseGet(() -> Optional.of(CurrentCluster.of(inputs.scenario(), rules)))
+                .map(cluster ->
+                        new TodayAssessment(new ClusterAssessment(cluster, rules), new OverviewBuilder(cluster)));
     }
 
     /// Returns whether the policy, or a custom rule, sets any limit.

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /// A row of a status: a title, a verdict and one sentence, which opens to its details.
-public final class VerdictRow extends NativeDetails {
+final class VerdictRow extends NativeDetails {
     private final Span badge = Pieces.span("resilience-verdict", "");
     private final Span sentence = Pieces.span("resilience-sentence", "");
     private final Span mark = Pieces.span("resilience-mark", "Changed");
@@ -19,7 +19,7 @@ public final class VerdictRow extends NativeDetails {
     private final Div details = Pieces.div("resilience-details");
     private List<?> shownDetails = List.of();
 
-    public VerdictRow() {
+    VerdictRow() {
         addClassName("resilience-row");
         getSummary().add(Pieces.in(new Span(), "resilience-head", title, mark, badge), sentence);
         setContent(details);
@@ -29,7 +29,7 @@ public final class VerdictRow extends NativeDetails {
     /// Shows the verdict.
     ///
     /// @param neutral whether to show a failure without alarm, because nobody requires it
-    public void show(String name, StatusIcon icon, boolean neutral, String verdict, String summary) {
+    void show(String name, StatusIcon icon, boolean neutral, String verdict, String summary) {
         title.setText(name);
         badge.removeAll();
         badge.add(icon.sign(), new Span(verdict));
@@ -39,7 +39,7 @@ public final class VerdictRow extends NativeDetails {
     }
 
     /// Replaces the details if their key has changed. Otherwise they stay, because one of them may have the focus.
-    public void showDetails(List<?> key, Supplier<List<Component>> content) {
+    void showDetails(List<?> key, Supplier<List<Component>> content) {
         if (!key.equals(shownDetails)) {
             shownDetails = key;
             details.removeAll();
@@ -47,7 +47,7 @@ public final class VerdictRow extends NativeDetails {
         }
     }
 
-    public void setChanged(boolean changed) {
+    void setChanged(boolean changed) {
         mark.setVisible(changed);
         setClassName("changed", changed);
     }

@@ -48,7 +48,7 @@ public enum StatusIcon {
             case NOT_APPLICABLE -> INAPPLICABLE;
             case COVERED -> MET;
             case UNKNOWN -> UNCHECKED;
-            case AT_RISK -> CONDITION;
+            case PARTLY_COVERED, AT_RISK -> CONDITION;
             case NOT_COVERED -> FAILED;
         };
     }

@@ -4,8 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.planning.simulation.Fabric;
 import io.faultline.planning.simulation.Outcome;
 import io.faultline.ui.shell.Visitor;
-import io.faultline.workbench.Prepared;
 import io.faultline.workbench.Workbench;
+import io.faultline.workbench.model.Prepared;
 
 /// Opens a run on a free bench, for whoever may have one.
 public record RunPlayer(Workbench workbench, Visitor visitor) {

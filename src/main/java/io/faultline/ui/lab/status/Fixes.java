@@ -59,7 +59,7 @@ final class Fixes {
     static List<Fix> of(FabricState state, List<HostId> hosts, ResilienceRow row) {
         var fixes = new Fixes(state, hosts, row);
         fixes.addWitness();
-        if (row.verdict().compareTo(ResilienceVerdict.COVERED) > 0) {
+        if (row.verdict().compareTo(ResilienceVerdict.PARTLY_COVERED) > 0) {
             fixes.addNodes();
             fixes.addRoles();
             fixes.addReplication();

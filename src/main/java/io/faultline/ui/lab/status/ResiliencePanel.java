@@ -3,12 +3,14 @@ package io.faultline.ui.lab.status;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.dialog.Dialog;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.advisor.Need;
+import io.faultline.advisor.Scenario;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.status.FabricInventory;
@@ -17,8 +19,10 @@ import io.faultline.planning.status.ResilienceStatus;
 import io.faultline.planning.status.ResilienceTopic;
 import io.faultline.planning.status.ResilienceVerdict;
 import io.faultline.planning.status.RunningCluster;
+import io.faultline.planning.workshop.SandboxDesigns;
 import io.faultline.planning.workshop.WorkshopId;
 import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.answer.StatusRows;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.lab.menus.Doer;
 import io.faultline.ui.lab.pane.Bench;
@@ -53,6 +57,7 @@ public final class ResiliencePanel extends Section implements Pane {
     private final Attempt attempt;
     private final StatusServices services;
     private final boolean sandbox;
+    private final Scenario requirements;
     private final StatusUpdater updater;
     private final StatusRows rows;
     private final ShowMeCard showMe;
@@ -76,8 +81,10 @@ public final class ResiliencePanel extends Section implements Pane {
         this.attempt = attempt;
         this.services = services;
         this.sandbox = sandbox;
+        Optional<SandboxDesigns.Origin> design = sandbox ? services.designs().find(attempt.id()) : Optional.empty();
+        requirements = design.map(SandboxDesigns.Origin::requirements).orElse(RunningCluster.NO_REQUIREMENTS);
         updater = new StatusUpdater(this, attempt, this::nextSubject, new Display());
-        rows = new StatusRows(sandbox, this::buttons);
+        rows = new StatusRows(sandbox ? StatusRows.Place.SANDBOX : StatusRows.Place.LAB, this::buttons);
         showMe = new ShowMeCard(bench, attempt);
         simulate = Controls.button("Simulate the failures", "small", updater::simulate);
         openInAdvisor =
@@ -87,6 +94,11 @@ public final class ResiliencePanel extends Section implements Pane {
         progress.addClassName("resilience-progress");
         Stream.of(chooser, rows, simulate, openInAdvisor).forEach(part -> part.setVisible(false));
         body.add(progress, chooser, showMe, rows, Pieces.div("resilience-actions", simulate, openInAdvisor, refusal));
+        design.filter(_ -> !attempt.isReadOnly()).ifPresent(origin -> {
+            var back = new Anchor("/" + origin.address(), "Back to the design");
+            back.addClassName("resilience-back");
+            body.addComponentAtIndex(1, back);
+        });
         add(body);
     }
 
@@ -118,7 +130,7 @@ public final class ResiliencePanel extends Section implements Pane {
     private void setExpanded(NativeButton toggle, boolean expanded) {
         body.setVisible(expanded);
         setClassName("collapsed", !expanded);
-        toggle.setAriaLabel(expanded ? "Collapse the panel" : "Expand the panel");
+        toggle.setText(expanded ? "Collapse the panel" : "Expand the panel");
         toggle.setTitle(expanded ? "Collapse the panel" : "Expand the panel");
         toggle.getElement().setAttribute("aria-expanded", Boolean.toString(expanded));
         if (expanded && last != null && updater.isOutdated()) {
@@ -181,7 +193,7 @@ public final class ResiliencePanel extends Section implements Pane {
         subject = new StatusUpdater.Subject(
                 cluster,
                 services.advisors().current(),
-                sandbox ? services.advice().requirements() : RunningCluster.NO_REQUIREMENTS);
+                sandbox ? services.advice().requirements(requirements) : requirements);
         return Optional.of(subject);
     }
 
@@ -215,7 +227,7 @@ public final class ResiliencePanel extends Section implements Pane {
         }
         List<Fixes.Fix> fixes = fixes(row);
         fixes.forEach(fix -> buttons.put(fix.label(), () -> propose(row.topic(), fix.label())));
-        if (fixes.isEmpty() && row.verdict().compareTo(ResilienceVerdict.COVERED) > 0) {
+        if (fixes.isEmpty() && row.verdict().compareTo(ResilienceVerdict.PARTLY_COVERED) > 0) {
             buttons.put(
                     "See options",
                     () -> openAdvisor(FlowStep.OPTIONS, row.topic().need()));

@@ -26,6 +26,7 @@ public final class ManualSections {
             topic("settings#sign-ins", "/change-password"),
             topic("learner#work-in-a-lab", "/labs/*", "/glossary", "/ledger"),
             topic(LAB, "/bench/*"),
+            topic("learner#present-and-share", "/shared/*"),
             topic("learner#retry-and-compare", "/tries/*"),
             topic("learner#results-and-grades", "/result/**", "/grades", "/assignment/*"),
             topic("incidents", "/incidents"),

@@ -2,6 +2,7 @@ package io.faultline.ui.shell.signin;
 
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.dialog.Dialog;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.QueryParameters;
@@ -67,6 +68,20 @@ public final class GuestEntry {
     public void signIn(String path) {
         Arrival.returnTo(path);
         UI.getCurrent().navigate(SecurityConfiguration.SIGN_IN);
+    }
+
+    /// Returns the buttons with which a visitor gets to a path as a guest or by signing in.
+    public Div waysIn(String path) {
+        var signIn = new NativeButton("Sign in or join", _ -> signIn(path));
+        signIn.addClassName("btn");
+        var ways = new Div(signIn);
+        ways.addClassName("workshop-row");
+        if (isOffered()) {
+            var guest = new NativeButton("Continue as a guest", _ -> start(path));
+            guest.addClassNames("btn", "primary");
+            ways.addComponentAsFirst(guest);
+        }
+        return ways;
     }
 
     /// Opens the sign-in like [#signIn], but never with the form for learners.

@@ -47,7 +47,7 @@ public abstract class FlowFrame extends Div implements HasHead {
 
     @Override
     public Component act() {
-        return Pieces.div("flow-row", menuItems, new Projector());
+        return Pieces.div("flow-row", menuItems, new Projector("Projector mode"));
     }
 
     /// Returns the state that is shown; empty on an error page.

@@ -6,8 +6,8 @@ import com.vaadin.flow.component.html.NativeButton;
 /// It stays until it is pressed again or another page is opened.
 public final class Projector extends NativeButton {
 
-    public Projector() {
-        super("Projector mode");
+    public Projector(String label) {
+        super(label);
         addClassNames("btn", "projector");
         getElement().setAttribute("aria-pressed", "false").executeJs("""
                 const root = document.documentElement;

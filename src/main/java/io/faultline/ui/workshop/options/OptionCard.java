@@ -22,6 +22,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.price.TotalLabel;
 import io.faultline.ui.workshop.summary.ConditionsDialog;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -44,6 +45,8 @@ final class OptionCard extends Article {
     private final NativeButton conditions;
     private final NativeButton select;
     private final NativeButton remove;
+    private final NativeButton tryIt;
+    private Optional<DesignResult> shown = Optional.empty();
 
     /// Creates the card of the design at an index.
     ///
@@ -53,13 +56,14 @@ final class OptionCard extends Article {
         this.index = index;
         remove = Controls.link("Remove", () -> removal.accept(index));
         select = Controls.button("Select", "small", () -> state.select(index));
+        tryIt = Controls.link("Try it", () -> shown.ifPresent(design -> TryItDialog.open(state, design)));
         conditions = Controls.link("", () -> ConditionsDialog.open(state, index));
         impact = new ImpactRow(() -> state.openWhatIf(WhatIfTopic.RECOVERY, index));
         rows = Stream.of(ComparisonRow.Topic.values())
                 .map(topic -> new ComparisonRow(state, topic, () -> index))
                 .toList();
         addClassName("option-card");
-        add(Pieces.div("option-name", name, badge, remove), technologies, diagram, impact);
+        add(Pieces.div("option-name", name, badge, remove, tryIt), technologies, diagram, impact);
         add(Pieces.div("option-result", Pieces.div("option-verdict", verdict, conditions), select));
         add(rows.getFirst(), totalRow);
         rows.stream().skip(1).forEach(this::add);
@@ -73,6 +77,9 @@ final class OptionCard extends Article {
     void show(DesignResult design, boolean recommended, boolean priced, List<DesignResult> compared) {
         name.setText(design.name());
         getElement().setAttribute("aria-label", design.name());
+        shown = Optional.of(design);
+        tryIt.setVisible(TryItDialog.isOffered(state, design));
+        tryIt.setAriaLabel("Try it: " + design.name());
         badge.setVisible(recommended);
         remove.setVisible(state.canEdit() && ArchitectureChoice.Role.ADDED.isOf(design));
         remove.setAriaLabel("Remove: " + design.name());

@@ -12,6 +12,9 @@ import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.environment.migration.MigrationTask;
 import io.faultline.planning.result.current.EnvironmentFinding;
 import io.faultline.planning.result.current.EnvironmentOverview;
+import io.faultline.planning.status.ResilienceStatus;
+import io.faultline.ui.advisor.answer.Explained;
+import io.faultline.ui.advisor.answer.StatusRows;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
@@ -19,64 +22,58 @@ import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.units.Plural;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/// Shows the most serious findings and names what is unknown. The other findings open on request.
+/// Shows what the cluster would survive, and names what is unknown. The rules' findings open on request.
 final class FindingsCard extends FlowCard {
 
-    private static final int MOST_SHOWN = 3;
-
     private final FlowState state;
-    private final Div rows = Pieces.div("today-findings");
+    private final StatusRows rows = new StatusRows(StatusRows.Place.TODAY, _ -> new LinkedHashMap<>());
     private final NativeButton all = Controls.link("", this::openAll);
     private final NativeButton conversion;
     private final Span unknown = Pieces.span("dim", "");
     private final Div unknownLine = StatusIcon.UNCHECKED.line(unknown);
-    private final Div none = Pieces.div("today-empty", Controls.hint("No findings from the values so far."));
     private List<EnvironmentFinding> findings = List.of();
 
     FindingsCard(FlowState state) {
         this.state = state;
+        all.addClassName("today-all-findings");
         conversion = Controls.link(
                 "Conversion work",
                 () -> state.inputs().environment().flatMap(MigrationPlan::of).ifPresent(FindingsCard::openConversion));
         Div values = Pieces.div("today-unknown", unknownLine);
         if (state.canEdit()) {
-            none.add(Controls.button("Add values", "", () -> InventoryActions.editValues(state)));
+
             values.add(Controls.link("Edit values", () -> InventoryActions.editValues(state)));
         }
         add(
-                Pieces.div("flow-heading", new H2("Findings"), Pieces.div("flow-row", conversion, all)),
-                none,
+                Pieces.div("flow-heading", new H2("What it would survive"), Pieces.div("flow-row", conversion, all)),
                 rows,
                 values);
     }
 
-    void show(EnvironmentOverview overview) {
+    void show(EnvironmentOverview overview, ResilienceStatus status) {
         conversion.setVisible(state.inputs()
                 .inventory()
                 .filter(inventory -> inventory.source().isVmware())
                 .isPresent());
         unknown.setText("Unknown: " + String.join(", ", overview.unknown()));
         unknownLine.setVisible(!overview.unknown().isEmpty());
-        List<EnvironmentFinding> next = overview.findings();
-        // Unchanged rows stay, because one of them may have the focus.
-        List<Component> drawn = rows.getChildren().toList();
-        for (int index = 0; index < MOST_SHOWN; index++) {
-            boolean same = index < Math.min(next.size(), drawn.size())
-                    && next.get(index).equals(findings.get(index));
-            if (!same && index < drawn.size()) {
-                rows.remove(drawn.get(index));
-            }
-            if (!same && index < next.size()) {
-                rows.addComponentAtIndex(index, row(next.get(index)));
-            }
-        }
-        findings = next;
-        none.setVisible(findings.isEmpty());
-        all.setText("All " + findings.size() + " findings");
-        all.setVisible(findings.size() > MOST_SHOWN);
+        rows.show(
+                status,
+                status,
+                "",
+                new Explained(state.services().calculator().advisor().library(), Optional.empty()));
+        findings = overview.findings();
+        long problems = findings.stream()
+                .filter(finding -> finding.severity() == EnvironmentFinding.Severity.PROBLEM)
+                .count();
+        all.setText(Plural.of(findings.size(), "finding")
+                + (problems == 0 ? "" : ", with " + Plural.of(problems, "problem")));
+        all.setVisible(!findings.isEmpty());
     }
 
     private void openAll() {

@@ -10,8 +10,10 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.EnvironmentOverview;
 import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.status.ResilienceStatus;
 import io.faultline.planning.workshop.ScopedVm;
 import io.faultline.planning.workshop.WorkshopInputs;
+import io.faultline.planning.workshop.analysis.TodayAssessment;
 import io.faultline.planning.workshop.analysis.WorkshopDesigns;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
@@ -21,7 +23,6 @@ import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.policy.ComplianceCard;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /// The first step: what a host failure does to the environment as it is, and what else matters about it.
 @StyleSheet("flow-today.css")
@@ -41,8 +42,7 @@ public final class TodayStep extends StepPane {
             capacity);
     private final Div start = Pieces.div("today-columns today-start");
     private final InventoryActions inventory = new InventoryActions(state);
-    private Optional<BiFunction<Optional<DesignResult>, List<FailureResult>, EnvironmentOverview>> checked =
-            Optional.empty();
+    private Optional<TodayAssessment> checked = Optional.empty();
 
     public TodayStep(FlowState state) {
         super(state);
@@ -69,13 +69,14 @@ public final class TodayStep extends StepPane {
         if (!changed("overview", inputs.revision(), current.isPresent(), simulated.size(), state.section())) {
             return;
         }
-        Optional<EnvironmentOverview> overview = checked.map(known -> known.apply(current, simulated))
+        Optional<TodayAssessment.Result> result = checked.map(known -> known.with(current, simulated));
+        Optional<EnvironmentOverview> overview = result.map(TodayAssessment.Result::overview)
                 .filter(known ->
                         !known.description().isEmpty() || !known.findings().isEmpty());
         results.setVisible(overview.isPresent());
         compliance.show(overview.map(EnvironmentOverview::compliance).orElse(PolicyCompliance.NONE));
         start.setVisible(overview.isEmpty() && state.canEdit());
-        overview.ifPresentOrElse(this::show, () -> showStart(inputs));
+        overview.ifPresentOrElse(known -> show(known, result.orElseThrow().status()), () -> showStart(inputs));
         if (changed("section", state.section())) {
             boolean importing =
                     state.section().equals("import") && inputs.inventory().isEmpty() && state.canEdit();
@@ -86,10 +87,10 @@ public final class TodayStep extends StepPane {
         }
     }
 
-    private void show(EnvironmentOverview overview) {
+    private void show(EnvironmentOverview overview, ResilienceStatus status) {
         headline.setText(overview.headline());
         description.setText(overview.description());
-        findings.show(overview);
+        findings.show(overview, status);
         capacity.show(overview);
     }
 

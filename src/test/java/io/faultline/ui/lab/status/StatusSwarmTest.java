@@ -119,7 +119,7 @@ class StatusSwarmTest {
                     .filter(vm -> vm.recovery()
                             .filter(time -> time.compareTo(PROBE_LIMIT) <= 0)
                             .isEmpty())
-                    .map(vm -> state.vm(vm.vm()))
+                    .flatMap(vm -> state.vmsCalled(vm.name()))
                     .filter(vm -> vm.isClustered()
                             && vm.owner().name().equals(failure.component())
                             && state.isMember(vm.owner()))

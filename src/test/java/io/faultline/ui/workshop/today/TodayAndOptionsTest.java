@@ -43,7 +43,8 @@ class TodayAndOptionsTest extends TodayFixture {
                 """.formatted(busyCores, setting)), FlowStep.TODAY);
         boolean fails = !finding.isEmpty();
 
-        assertThat(visitor.text()).contains(finding);
+        assertThat(TodayFixture.openFindings(visitor).text()).contains(finding);
+        visitor.press("Close");
         assertThat(visitor.texts("h1").getFirst().contains("CPU is short")).isEqualTo(fails);
         assertThat(goTo(visitor, FlowStep.OPTIONS).text().contains("the peak CPU load is"))
                 .isEqualTo(fails);
@@ -55,6 +56,30 @@ class TodayAndOptionsTest extends TodayFixture {
         var inventory = TestInventories.of(
                 List.of(TestInventories.host("a", "C", 64), amd), List.of(TestInventories.vm("app", "a", 8)));
 
-        awaitText(workshop(inventory, FlowStep.TODAY), "CPU vendors are mixed", ", but host maintenance is not met.");
+        SimulatedBrowser owner = awaitText(workshop(inventory, FlowStep.TODAY), ", but host maintenance is not met.");
+
+        assertThat(owner.texts(".resilience-row").getFirst()).contains("Host maintenance Not covered");
+        assertThat(owner.texts(".resilience-row").get(5)).contains("Not compatible");
+        assertThat(TodayFixture.openFindings(owner).text()).contains("CPU vendors are mixed");
+    }
+
+    @Test
+    void aLimitOfThePolicyDoesNotFailAHostFailureThatTheVmsSurvive() {
+        SimulatedBrowser owner = workshop(TestInventories.cluster(4, 40), FlowStep.TODAY);
+        act(
+                owner,
+                state -> state.edit(given -> given.with("sharedStorage", "yes")
+                        .with("witness", "yes")
+                        .with("windows", "2019")
+                        .withPolicy(Scenario.of(
+                                        "p", "format: faultline/scenario/1\nneeds: {}\npolicy: {oldestWindows: 2022}")
+                                .policy())));
+
+        owner.await(
+                () -> assertThat(owner.texts(".resilience-row").get(1)).contains("Host failure Covered", "Simulated:"));
+
+        assertThat(owner.texts("h1").getFirst())
+                .startsWith("The policy is violated")
+                .doesNotContain("not met");
     }
 }

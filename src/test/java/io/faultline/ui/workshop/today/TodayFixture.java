@@ -1,5 +1,7 @@
 package io.faultline.ui.workshop.today;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.checkbox.Checkbox;
@@ -61,5 +63,11 @@ abstract class TodayFixture extends FlowFixture {
                         + Stream.of("p1,Prod", "p2,Prod", "d1,DR")
                                 .map(host -> host + ",Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz,1,32,65536\n")
                                 .collect(Collectors.joining()));
+    }
+
+    /// Opens the findings below the rows, once there are any.
+    static SimulatedBrowser openFindings(SimulatedBrowser browser) {
+        browser.await(() -> assertThat(browser.texts(".today-all-findings")).hasSize(1));
+        return browser.press(browser.texts(".today-all-findings").getFirst());
     }
 }

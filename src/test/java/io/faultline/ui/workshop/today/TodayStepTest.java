@@ -31,9 +31,11 @@ class TodayStepTest extends TodayFixture {
                 "leaves 4 of 66 VMs offline",
                 "Down, 4 stranded");
         assertThat(owner.press("All hosts up").text()).contains("216 GB free").doesNotContain("Down");
-        assertThat(owner.press("Show 4 VMs").text()).contains("1 to 4 of 4", "No remaining node has 8 GB");
+        assertThat(owner.texts(".resilience-row").get(1)).contains("Not covered");
+        assertThat(openFindings(owner).press("Show 4 VMs").text())
+                .contains("1 to 4 of 4", "No remaining node has 8 GB");
 
-        owner.press("Close").press("One host down").press("Sizing details");
+        owner.press("Close").press("Close").press("One host down").press("Sizing details");
         assertThat(owner.text()).contains("N+1 headroom: 32 GB short");
         owner.press("Open in sandbox").await(() -> assertThat(owner.path()).startsWith("/bench/"));
     }
@@ -120,6 +122,6 @@ class TodayStepTest extends TodayFixture {
                         .isEmpty());
         assertThat(owner.text()).contains("cannot be assessed", "at most 64 nodes");
 
-        assertThat(owner.press("Describe environment").press("No").text()).contains("The hosts are standalone");
+        assertThat(owner.press("Describe environment").press("No").text()).contains("The hosts are not clustered");
     }
 }

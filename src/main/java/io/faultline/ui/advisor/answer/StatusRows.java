@@ -1,6 +1,7 @@
-package io.faultline.ui.lab.status;
+package io.faultline.ui.advisor.answer;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeDetails;
@@ -21,9 +22,6 @@ import io.faultline.planning.status.ResilienceRow;
 import io.faultline.planning.status.ResilienceStatus;
 import io.faultline.planning.status.ResilienceTopic;
 import io.faultline.planning.status.ResilienceVerdict;
-import io.faultline.ui.advisor.answer.Explained;
-import io.faultline.ui.advisor.answer.FindingList;
-import io.faultline.ui.advisor.answer.VerdictRow;
 import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.rules.RuleLinks;
@@ -38,11 +36,12 @@ import java.util.Objects;
 import java.util.SequencedMap;
 
 /// Renders the rows of a status, the policy and the other findings, and marks what has changed.
-final class StatusRows extends Div {
+@StyleSheet("resilience.css")
+public final class StatusRows extends Div {
     private static final int MOST_RULES = 4;
 
     /// Supplies the buttons of the rows.
-    interface Buttons {
+    public interface Buttons {
         /// Returns each button of a row by its label.
         SequencedMap<String, Runnable> of(ResilienceRow row);
     }
@@ -50,13 +49,21 @@ final class StatusRows extends Div {
     private final Map<ResilienceTopic, VerdictRow> rows = new EnumMap<>(ResilienceTopic.class);
     private final VerdictRow policy = new VerdictRow();
     private final NativeDetails others = new NativeDetails();
-    private final boolean advises;
+    private final Place place;
     private final Buttons buttons;
     private List<Finding> shownFindings = List.of();
 
-    /// @param advises whether to show the policy and suggest technologies, which a lab withholds
-    StatusRows(boolean advises, Buttons buttons) {
-        this.advises = advises;
+    /// Where the rows stand, which decides what they include.
+    public enum Place {
+        SANDBOX,
+        /// The policy has its own card there.
+        TODAY,
+        /// Withholds the policy and the suggested technologies.
+        LAB
+    }
+
+    public StatusRows(Place place, Buttons buttons) {
+        this.place = place;
         this.buttons = buttons;
         addClassName("resilience-rows");
         for (ResilienceTopic topic : ResilienceTopic.values()) {
@@ -68,11 +75,11 @@ final class StatusRows extends Div {
         policy.getElement().setAttribute("data-topic", "policy");
         others.addClassName("resilience-others");
         others.setVisible(false);
-        add(advises ? List.of(policy, others) : List.of(others));
+        add(place == Place.SANDBOX ? List.of(policy, others) : List.of(others));
     }
 
     /// Shows a status, and returns how many rows differ from an earlier one.
-    int show(ResilienceStatus status, ResilienceStatus earlier, String policyName, Explained explained) {
+    public int show(ResilienceStatus status, ResilienceStatus earlier, String policyName, Explained explained) {
         int changed = 0;
         for (ResilienceRow row : status.rows()) {
             ResilienceRow before = earlier.row(row.topic());
@@ -84,7 +91,7 @@ final class StatusRows extends Div {
             view.setChanged(differs);
             changed += differs ? 1 : 0;
         }
-        if (advises) {
+        if (place == Place.SANDBOX) {
             boolean differs = !states(status.compliance()).equals(states(earlier.compliance()));
             showPolicy(status.compliance(), policyName);
             policy.setChanged(differs);
@@ -115,7 +122,11 @@ final class StatusRows extends Div {
                 StatusIcon.of(row.verdict()),
                 !row.expected() && row.verdict() == ResilienceVerdict.NOT_COVERED,
                 row.label()
-                        + (manual ? " (manual)" : situation && row.forecast().isEmpty() ? " (calculated)" : ""),
+                        + (manual
+                                ? " (manual)"
+                                : situation && row.forecast().isEmpty() && row.verdict() != ResilienceVerdict.UNKNOWN
+                                        ? " (calculated)"
+                                        : ""),
                 row.summary());
         List<String> notes = new ArrayList<>();
         row.forecast()
@@ -123,13 +134,14 @@ final class StatusRows extends Div {
                 .ifPresent(text -> notes.add(
                         row.summary().startsWith(text) ? "This is the worst simulated case." : "Simulated: " + text));
         row.suggestion()
-                .filter(_ -> advises)
+                .filter(_ -> place != Place.LAB)
                 .map(Technology::displayName)
                 .ifPresent(name -> notes.add(name + " would cover this."));
         // A rule can report on each VM or node. The first stands for all.
         Map<String, Sentence> byRule = new LinkedHashMap<>();
         row.rules().stream()
-                .filter(sentence -> row.verdict() == ResilienceVerdict.COVERED || !isReassuring(sentence))
+                .filter(sentence ->
+                        row.verdict().compareTo(ResilienceVerdict.PARTLY_COVERED) <= 0 || !isReassuring(sentence))
                 .forEach(sentence -> byRule.putIfAbsent(sentence.rule(), sentence));
         List<Sentence> rules = byRule.values().stream().limit(MOST_RULES).toList();
         SequencedMap<String, Runnable> actions = buttons.of(row);
@@ -151,7 +163,8 @@ final class StatusRows extends Div {
         });
     }
 
-    /// A passed check describes the repaired cluster, so it would contradict a row that the present state has lowered.
+    /// A passed check describes the repaired cluster, so it would contradict a row that the present state has
+    /// lowered.
     private static boolean isReassuring(Sentence sentence) {
         return (sentence instanceof Check check && check.result() == CheckOutcome.PASSED)
                 || (sentence instanceof Finding finding && finding.weight() == Finding.Weight.GOOD);

@@ -1,4 +1,4 @@
-package io.faultline.workbench;
+package io.faultline.workbench.model;
 
 import io.faultline.kernel.SimTime;
 import java.util.List;
