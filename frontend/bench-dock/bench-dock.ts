@@ -23,7 +23,7 @@ export class BenchDock extends LitElement {
   /** Set by the server while one of the tabs is open. */
   @property({ type: Boolean }) open = false;
 
-  /** Set by the server: the console is as low as it can be until its first output. */
+  /** Set by the server: the console leaves more to the map, and is as low as it can be until its first output. */
   @property({ type: Boolean }) small = false;
   @state() private mapHeight = loadMapHeight();
   @state() private available = 720;
@@ -89,8 +89,15 @@ export class BenchDock extends LitElement {
 
   /** Depends only on the window, the tabs and the user's choice, so that only the first output of a small console moves the map. */
   private get height(): number {
-    const automatic = this.small && !this.hasOutput && !this.open ? this.available - MIN_CLOSED : this.open ? Math.max(this.available * 0.46, Math.min(540, this.available - 400)) : Math.max(this.available * 0.6, Math.min(440, this.available - 220));
+    const automatic = this.automaticMapHeight;
     return Math.round(Math.min(this.maxHeight, Math.max(this.minHeight, this.available - (this.mapHeight ?? automatic))));
+  }
+
+  private get automaticMapHeight(): number {
+    const { available } = this;
+    if (this.open) return Math.max(available * 0.46, Math.min(540, available - 400));
+    if (this.small && !this.hasOutput) return available - MIN_CLOSED;
+    return Math.max(available * 0.6, Math.min(this.small ? 480 : 440, available - 220));
   }
 
   private onOutput = (event: CustomEvent<{ fresh: number }>): void => {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.util.FileSystemUtils;
 
 /// Measures how much the status panels of many sandboxes delay their commands.
 @NullMarked
