@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.library.RuleLibrary;
 import io.faultline.cli.Ran;
+import io.faultline.planning.status.ResilienceTopic;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -90,6 +91,23 @@ class AuditCommandTest {
         assertThat(violated.code()).as(violated.err()).isEqualTo(3);
         assertThat(states(violated, "vcpusPerCore")).containsExactly("PROD violates", "R&D Köln complies");
         assertThat(audit("vcpusPerCore: 1.25").code()).isZero();
+    }
+
+    /// PROD's VMs grow from 200 GB to 250 GB, which two hosts cannot hold.
+    @Test
+    void eachClusterHasItsOwnVerdictOnAHostFailure() throws IOException {
+        Files.writeString(Path.of(inventory, "vms.csv"), "big,P1,PROD,50,2\n", StandardOpenOption.APPEND);
+
+        Ran answer = audit("vcpusPerCore: 8", "--format", "json");
+
+        assertThat(json(answer)
+                        .path("clusters")
+                        .valueStream()
+                        .flatMap(cluster -> cluster.path("status").valueStream())
+                        .filter(row -> row.path("topic").asString().equals(ResilienceTopic.HOST_FAILURE.key()))
+                        .map(row -> row.path("verdict").asString()))
+                .containsExactly("NOT_COVERED", "UNKNOWN");
+        assertThat(answer.code()).as("only the policy decides the exit code").isZero();
     }
 
     @Test

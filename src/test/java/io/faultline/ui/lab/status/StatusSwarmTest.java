@@ -12,6 +12,7 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.Snapshot;
 import io.faultline.lab.view.LabView;
 import io.faultline.planning.inventory.InventoryJson;
+import io.faultline.planning.simulation.FailureForecast;
 import io.faultline.planning.simulation.FailureForecaster;
 import io.faultline.planning.simulation.LiveFailure;
 import io.faultline.planning.status.FabricInventory;
@@ -103,6 +104,23 @@ class StatusSwarmTest {
         }
     }
 
+    /// A forecast counts until a VM's last return, and a probe until its first. They differ if a fault that was
+    /// already there, such as packet loss, interrupts the VM again.
+    private static boolean failsAgain(
+            Snapshot<FabricState> snapshot, LiveFailure failure, FailureForecast.InterruptedVm vm) {
+        var simulation = FabricSimulation.from(snapshot);
+        snapshot.state().hosts().stream()
+                .filter(host -> host.id().name().equals(failure.component()))
+                .forEach(host -> simulation.submit(new Incident.FailHost(host.id())));
+        Predicate<Duration> isOnlineAfter = time -> {
+            simulation.advanceTo(snapshot.now().plus(time));
+            FabricState state = simulation.state();
+            return state.vmsCalled(vm.name()).anyMatch(copy -> LabView.isOnline(state, copy));
+        };
+        return isOnlineAfter.test(PROBE_LIMIT)
+                && !isOnlineAfter.test(vm.recovery().orElseThrow().minusMillis(1));
+    }
+
     private static void assertAgreesWithTheProbes(
             Snapshot<FabricState> snapshot, String name, ResilienceStatus status) {
         FabricState state = snapshot.state();
@@ -117,7 +135,7 @@ class StatusSwarmTest {
         for (LiveFailure failure : RunningCluster.failures(state, name, ResilienceTopic.HOST_FAILURE)) {
             forecaster.forecast(failure, () -> {}).interruptions().stream()
                     .filter(vm -> vm.recovery()
-                            .filter(time -> time.compareTo(PROBE_LIMIT) <= 0)
+                            .filter(time -> time.compareTo(PROBE_LIMIT) <= 0 || failsAgain(snapshot, failure, vm))
                             .isEmpty())
                     .flatMap(vm -> state.vmsCalled(vm.name()))
                     .filter(vm -> vm.isClustered()
