@@ -53,6 +53,8 @@ export class CommandLine extends LiveElement<ConsoleView> {
   connectedCallback(): void {
     super.connectedCallback();
     this.room.observe(this);
+    // A larger font changes the room for the output, but not the size of the element.
+    void this.updateComplete.then(() => this.isConnected && this.log && this.room.observe(this.log));
     this.addEventListener('click', this.onBackgroundClick);
   }
 

@@ -88,15 +88,27 @@ public final class StartCheck {
                 : Optional.empty();
     }
 
-    /// An environment in which no host has a virtual switch does not simulate them.
-    private static Optional<Refusal> virtualSwitch(FabricState state, Vm vm, HostId host) {
+    /// Returns whether a host has a VM's virtual switch. An environment in which no host has one does not
+    /// simulate them.
+    public static boolean hasSwitch(FabricState state, Vm vm, HostId host) {
         String name = vm.spec().hardware().virtualSwitch();
-        if (name.isEmpty()
+        return name.isEmpty()
                 || state.host(host).software().hyperV().has(name)
                 || state.hosts().stream()
-                        .allMatch(any -> any.software().hyperV().switches().isEmpty())) {
+                        .allMatch(any -> any.software().hyperV().switches().isEmpty());
+    }
+
+    /// Returns whether a host can read the ISO file of a VM, if it has one.
+    public static boolean hasIsoFile(Vm vm, HostId host) {
+        VmHardware hardware = vm.spec().hardware();
+        return !hardware.hasLocalImage() || host.equals(hardware.isoHost() == null ? vm.owner() : hardware.isoHost());
+    }
+
+    private static Optional<Refusal> virtualSwitch(FabricState state, Vm vm, HostId host) {
+        if (hasSwitch(state, vm, host)) {
             return Optional.empty();
         }
+        String name = vm.spec().hardware().virtualSwitch();
         return Optional.of(
                 new Refusal(
                                 "0x800705AA",
@@ -109,8 +121,7 @@ public final class StartCheck {
 
     private static Optional<Refusal> isoFile(Vm vm, HostId host) {
         VmHardware hardware = vm.spec().hardware();
-        HostId isoHost = hardware.isoHost() == null ? vm.owner() : hardware.isoHost();
-        return hardware.hasLocalImage() && !host.equals(isoHost)
+        return !hasIsoFile(vm, host)
                 ? Optional.of(new Refusal(
                         "0x80070002",
                         FILE_NOT_FOUND,

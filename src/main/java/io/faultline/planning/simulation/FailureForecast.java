@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What a [LiveFailure] would do from one moment on. Running its commands at their times reproduces it.
 ///
@@ -79,26 +80,28 @@ public record FailureForecast(
                 obstacle);
     }
 
-    /// Returns a result of a failure sweep as a forecast, without the VMs whose recovery is not simulated.
+    /// Returns a result of a failure sweep as a forecast, without the VMs whose recovery is not simulated. The sweep's
+    /// operators force quorum after a host failure, which a forecast does not count as a recovery.
     public static FailureForecast of(LiveFailure.Kind kind, FailureResult result) {
         List<Outcome.Line> commands = result.commands().stream()
                 .map(line -> new Outcome.Line(line.at(), line.text()))
                 .toList();
         List<VmOutcome> vms =
                 result.interrupted().stream().filter(VmOutcome::simulated).toList();
+        boolean stopped = kind == LiveFailure.Kind.HOST && result.losesQuorum();
         return new FailureForecast(
                 new LiveFailure(
                         kind, result.failure().component(), commands.getFirst().text()),
                 commands,
-                commands.stream().skip(1).map(Outcome.Line::at).findFirst(),
+                commands.stream().skip(1).map(Outcome.Line::at).findFirst().filter(_ -> !stopped),
                 List.of(),
                 commands.getLast().at(),
                 vms.stream()
-                        .map(vm -> new InterruptedVm(vm.vm(), vm.recovery(), vm.dataLoss()))
+                        .map(vm -> new InterruptedVm(vm.vm(), vm.recovery().filter(_ -> !stopped), vm.dataLoss()))
                         .toList(),
                 vms.stream()
-                        .filter(VmOutcome::isLost)
-                        .flatMap(vm -> vm.miss().stream())
+                        .filter(vm -> stopped || vm.isLost())
+                        .flatMap(vm -> stopped ? Stream.of(OutageCause.lostQuorum(vm.vm())) : vm.miss().stream())
                         .toList(),
                 "");
     }

@@ -80,6 +80,7 @@ public final class FailureForecaster {
                 .filter(vm -> vm.recovery().isEmpty())
                 .map(vm -> explain(
                         failure,
+                        run.state().vm(vm.vm()),
                         causes.ofOutage(vm.vm()),
                         run.state().replicas().from(vm.vm()).isPresent()))
                 .toList();
@@ -105,9 +106,9 @@ public final class FailureForecaster {
                 work.obstacle);
     }
 
-    /// When a whole site fails, it does not matter that a VM had no other node there.
-    private static SimulatedMiss explain(LiveFailure failure, SimulatedMiss miss, boolean replicated) {
-        boolean alone = miss.cause() == MissCause.NOT_CLUSTERED || miss.cause() == MissCause.NO_NODE_LEFT;
+    /// When a whole site fails, it does not matter why a VM had no other node there.
+    private static SimulatedMiss explain(LiveFailure failure, Vm vm, SimulatedMiss miss, boolean replicated) {
+        boolean alone = !vm.isClustered() || miss.cause() == MissCause.NO_NODE_LEFT;
         return failure.kind() == LiveFailure.Kind.SITE && alone && !replicated
                 ? new SimulatedMiss(miss.vm(), MissCause.NO_NODE_LEFT, "There is no replica or node at another site.")
                 : miss;
@@ -160,11 +161,18 @@ public final class FailureForecaster {
             } else {
                 obstacle = Phrases.shortList(
                                 left.stream().map(vm -> vm.id().title()).toList()) + " cannot leave " + node.name()
-                        + ": " + whyLeft(trial.state(), left.getFirst());
+                        + (left.size() == 1
+                                ? ": "
+                                : "; for " + left.getFirst().id().title() + ", ")
+                        + whyLeft(trial.state(), left.getFirst());
             }
         }
 
         private static String whyLeft(FabricState state, Vm vm) {
+            Optional<SimulatedMiss> dependency = HostDependency.findInCluster(state, vm);
+            if (dependency.isPresent()) {
+                return Phrases.lowerFirst(dependency.get().explanation());
+            }
             if (!vm.isClustered()) {
                 return "a drain moves only clustered roles.";
             }

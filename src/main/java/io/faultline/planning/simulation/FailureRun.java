@@ -81,6 +81,11 @@ public final class FailureRun {
                 .orElseGet(this::state);
     }
 
+    /// Returns whether a cluster that still has running nodes stays down without operators.
+    public boolean losesQuorum() {
+        return !OnCall.forceQuorum(unattendedState()).isEmpty();
+    }
+
     /// Returns when the failure struck, from the start of the environment.
     Duration struckAfter() {
         return started().after();

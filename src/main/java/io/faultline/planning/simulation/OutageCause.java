@@ -80,7 +80,10 @@ public final class OutageCause {
         }
         ClusterId clusterId = vm.spec().cluster();
         if (clusterId == null) {
-            return miss(vm, MissCause.NOT_CLUSTERED, "It is not a clustered role, so no other host restarts it.");
+            return HostDependency.findInCluster(state, vm)
+                    .map(needs -> miss(vm, needs.cause(), needs.explanation() + " It is also not a clustered role."))
+                    .orElseGet(() -> miss(
+                            vm, MissCause.NOT_CLUSTERED, "It is not a clustered role, so no other host restarts it."));
         }
         Cluster cluster = state.cluster(clusterId);
         List<HostId> nodes = cluster.nodes().stream()
@@ -90,7 +93,7 @@ public final class OutageCause {
             return miss(vm, MissCause.NO_NODE_LEFT, "No node of its cluster is left.");
         }
         if (!cluster.up()) {
-            return miss(vm, MissCause.QUORUM_LOST, "Its cluster has lost quorum.");
+            return lostQuorum(vm.id().title());
         }
         if (volumes.stream().anyMatch(volume -> volume.cluster() != null && volume.coordinator() == null)) {
             return miss(vm, MissCause.STORAGE_LOST, "Its volume is offline.");
@@ -102,6 +105,10 @@ public final class OutageCause {
         List<HostId> owners = nodes.stream().filter(policy::allowsOwner).toList();
         if (owners.isEmpty()) {
             return miss(vm, MissCause.NO_POSSIBLE_OWNER, "None of its possible owners is left.");
+        }
+        Optional<SimulatedMiss> dependency = HostDependency.find(state, vm, owners);
+        if (dependency.isPresent()) {
+            return dependency.get();
         }
         List<String> paused = owners.stream()
                 .filter(node -> state.node(node).paused())
@@ -119,7 +126,8 @@ public final class OutageCause {
                                     : " while " + Phrases.shortList(paused) + (paused.size() == 1 ? " is" : " are")
                                             + " paused."));
         }
-        return miss(vm, MissCause.NOT_RESTARTED, "The cluster did not restart it; its role is " + vm.role() + ".");
+        return miss(
+                vm, MissCause.NOT_RESTARTED, "The cluster does not restart it, and leaves its role " + vm.role() + ".");
     }
 
     /// A replica on a running host was meant for this case, so it decides the remedy.
@@ -138,6 +146,10 @@ public final class OutageCause {
             cause = MissCause.NO_MEMORY;
         }
         return new SimulatedMiss(primary.vm(), cause, primary.explanation() + " " + reason);
+    }
+
+    static SimulatedMiss lostQuorum(String vm) {
+        return new SimulatedMiss(vm, MissCause.QUORUM_LOST, "Its cluster has lost quorum.");
     }
 
     private static SimulatedMiss miss(Vm vm, MissCause cause, String explanation) {

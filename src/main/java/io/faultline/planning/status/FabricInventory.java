@@ -19,6 +19,8 @@ import io.faultline.planning.inventory.InventoryHost;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
+import io.faultline.planning.result.verdict.SimulatedMiss;
+import io.faultline.planning.simulation.HostDependency;
 import io.faultline.replica.ReplicationCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -73,7 +75,22 @@ public final class FabricInventory {
                         .map(this::vm)
                         .toList(),
                 volumes,
-                List.of());
+                state.vms().stream()
+                        .flatMap(vm -> dependency(vm).stream()
+                                .map(needs -> needs.vm() + " counts as having " + vm.owner()
+                                        + " as its only possible owner. " + needs.explanation()))
+                        .toList());
+    }
+
+    /// An inventory has neither virtual switches nor ISO files, so a VM that depends on its host gets no other owner.
+    private List<String> possibleOwners(Vm vm) {
+        return dependency(vm).isPresent()
+                ? List.of(vm.owner().name())
+                : vm.spec().policy().possibleOwners().stream().map(HostId::name).toList();
+    }
+
+    private Optional<SimulatedMiss> dependency(Vm vm) {
+        return vm.isClustered() ? HostDependency.findInCluster(state, vm) : Optional.empty();
     }
 
     private InventoryHost host(Host host) {
@@ -122,9 +139,7 @@ public final class FabricInventory {
                         vm.isClustered(),
                         vm.isClustered() ? spec.policy().priority() : null,
                         spec.hardware().compatible(),
-                        spec.policy().possibleOwners().stream()
-                                .map(HostId::name)
-                                .toList(),
+                        possibleOwners(vm),
                         spec.policy().antiAffinity(),
                         replication
                                 .map(one -> state.vm(one.replica()).owner().name())

@@ -159,7 +159,9 @@ public final class RunningCluster {
     private static ResilienceRow withOffline(ResilienceRow row, List<String> offline) {
         return offline.isEmpty() || row.verdict() == NOT_APPLICABLE || !ResilienceTopic.SITUATIONS.contains(row.topic())
                 ? row
-                : row.atBest(AT_RISK, describe(offline));
+                : row.verdict() == NOT_COVERED
+                        ? row.atBest(NOT_COVERED, describe(offline) + " " + row.summary())
+                        : row.atBest(AT_RISK, describe(offline));
     }
 
     /// The design rules count the votes as if every node were up.
@@ -241,7 +243,9 @@ public final class RunningCluster {
     ///
     /// @param checkpoint is called between steps, and throws if the work must stop
     public ResilienceStatus simulate(ResilienceStatus status, ResilienceTopic topic, Runnable checkpoint) {
-        if (status.row(topic).verdict() == NOT_APPLICABLE) {
+        List<String> offline = offlineVms();
+        if (status.row(topic).verdict() == NOT_APPLICABLE
+                || (!offline.isEmpty() && offline.size() == current.vms().size())) {
             return status;
         }
         var forecaster = new FailureForecaster(snapshot, hosts, assessment.decisionTime());
@@ -253,13 +257,12 @@ public final class RunningCluster {
                         .toList());
         // A forecast has only the VMs that respond at its start.
         ResilienceRow row = simulated.row(topic);
-        List<String> offline = offlineVms();
         return offline.isEmpty() || row.summary().equals(status.row(topic).summary())
                 ? simulated
                 : simulated.with(row.atBest(row.verdict(), describe(offline) + " " + row.summary()));
     }
 
     private static String describe(List<String> offline) {
-        return Phrases.shortList(offline) + (offline.size() == 1 ? " is" : " are") + " already offline.";
+        return Phrases.shortList(offline) + (offline.size() == 1 ? " is" : " are") + " offline now.";
     }
 }

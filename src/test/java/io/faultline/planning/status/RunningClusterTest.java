@@ -29,11 +29,14 @@ import io.faultline.kernel.SimTime;
 import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.result.compliance.ComplianceState;
+import io.faultline.planning.result.verdict.MissCause;
+import io.faultline.planning.result.verdict.SimulatedMiss;
 import io.faultline.simulation.FabricSimulation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +102,62 @@ class RunningClusterTest {
 
         assertThat(status.row(HOST_FAILURE).verdict()).isEqualTo(verdict);
         assertThat(status.compliance().state()).isEqualTo(compliance);
+    }
+
+    /// The calculated row is what Today gets from the export.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LAN   | volume: CSV1                   |
+            Other | volume: CSV1                   | MISSING_SWITCH
+            LAN   | volume: D                      | LOCAL_DISKS
+            LAN   | volume: CSV1, iso: C:\\os.iso | LOCAL_ISO
+            """)
+    void whatOnlyOneNodeHasIsNamedAndReachesTheAdvisor(String otherSwitch, String vm, @Nullable MissCause cause) {
+        FabricState state =
+                Blueprint.read("b.yaml", """
+                cluster:
+                  name: CLU1
+                  witness: { kind: cloud, name: w1 }
+                  nodes: [{ name: HV01, switches: [LAN] }, { name: HV02, switches: [%s] }]
+                storage: [{ name: SAN1, volumes: [CSV1] }, { name: Local, host: HV01, volumes: [D] }]
+                vms: [{ name: SQL01, on: HV01, switch: LAN, %s }]
+                """.formatted(otherSwitch, vm)).state();
+
+        ResilienceRow simulated = assess(state, "").row(HOST_FAILURE);
+        ResilienceRow calculated = new RunningCluster(
+                        FabricSimulation.start(state, 1).snapshot(),
+                        "CLU1",
+                        Advisor.shipped(),
+                        RunningCluster.NO_REQUIREMENTS)
+                .calculate()
+                .row(HOST_FAILURE);
+
+        assertThat(simulated.forecast().orElseThrow().offline())
+                .extracting(SimulatedMiss::cause)
+                .containsExactlyElementsOf(Stream.ofNullable(cause).toList());
+        assertThat(calculated.verdict())
+                .isEqualTo(simulated.verdict())
+                .isEqualTo(cause == null ? COVERED : NOT_COVERED);
+    }
+
+    @Test
+    void aRoleOnALocalVolumeIsNotCovered() {
+        FabricState state = Blueprint.read("b.yaml", """
+                cluster: { name: CLU1, witness: { kind: cloud, name: w1 }, nodes: [HV01, HV02] }
+                storage: [{ name: SAN1, volumes: [CSV1] }, { name: Local, host: HV01, volumes: [D] }]
+                vms: [{ name: SQL01, on: HV01, volume: D }]
+                """).state();
+
+        ResilienceStatus status = assess(
+                state,
+                "",
+                new OperatorCommand.AddRole(
+                        state.clusters().getFirst().id(), state.vms().getFirst().id()));
+
+        assertThat(status.row(HOST_FAILURE).forecast().orElseThrow().offline())
+                .extracting(SimulatedMiss::cause)
+                .containsExactly(MissCause.LOCAL_DISKS);
+        assertThat(status.row(HOST_MAINTENANCE).summary()).contains("SQL01", "local volume");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.faultline.planning.inventory.InventoryHost;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
+import io.faultline.planning.result.verdict.MissCause;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.planning.simulation.sweep.FailureSweep;
@@ -117,6 +118,7 @@ class TodayAndSandboxTest {
                 sandbox = cluster.simulate(sandbox, topic, () -> {});
             }
 
+            assertThat(losesQuorum(today)).as("Seed %d", seed).isEqualTo(losesQuorum(sandbox));
             // Only the sandbox has a volume to move to, which the blueprint adds.
             for (ResilienceTopic topic : EnumSet.complementOf(EnumSet.of(ResilienceTopic.STORAGE_MOVE))) {
                 assertThat(sandbox.row(topic).verdict())
@@ -140,5 +142,11 @@ class TodayAndSandboxTest {
                         "QUORUM NOT_COVERED",
                         "PROCESSORS COVERED",
                         "PROCESSORS NOT_COVERED");
+    }
+
+    private static boolean losesQuorum(ResilienceStatus status) {
+        return status.row(ResilienceTopic.HOST_FAILURE).forecast().stream()
+                .flatMap(forecast -> forecast.offline().stream())
+                .anyMatch(vm -> vm.cause() == MissCause.QUORUM_LOST);
     }
 }

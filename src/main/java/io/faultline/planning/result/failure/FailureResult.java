@@ -16,16 +16,18 @@ import java.util.Optional;
 /// @param note        what is not simulated or assumed about this failure; may be empty
 /// @param assumed     the assumed values on which the recoveries rest, such as `boot time`
 /// @param impact      the same run as a card shows it; empty if no card offers this failure
+/// @param losesQuorum whether remaining nodes stop until an operator forces quorum
 public record FailureResult(
         SingleFailure failure,
         List<VmOutcome> interrupted,
         List<Command> commands,
         String note,
         List<String> assumed,
-        Optional<FailureImpact> impact) {
+        Optional<FailureImpact> impact,
+        boolean losesQuorum) {
 
     public FailureResult(SingleFailure failure, List<VmOutcome> interrupted, List<Command> commands, String note) {
-        this(failure, interrupted, commands, note, List.of(), Optional.empty());
+        this(failure, interrupted, commands, note, List.of(), Optional.empty(), false);
     }
 
     /// Returns whether a VM returned in time although the rules do not call its requirement met.

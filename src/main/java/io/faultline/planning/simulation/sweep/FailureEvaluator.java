@@ -98,7 +98,8 @@ final class FailureEvaluator {
                         .toList(),
                 String.join(" ", notes),
                 assumed(),
-                impact);
+                impact,
+                run.losesQuorum());
     }
 
     private List<String> assumed() {

@@ -132,7 +132,7 @@ public final class StatusRows extends Div {
         row.forecast()
                 .map(ForecastText::describe)
                 .ifPresent(text -> notes.add(
-                        row.summary().startsWith(text) ? "This is the worst simulated case." : "Simulated: " + text));
+                        row.summary().contains(text) ? "This is the worst simulated case." : "Simulated: " + text));
         row.suggestion()
                 .filter(_ -> place != Place.LAB)
                 .map(Technology::displayName)

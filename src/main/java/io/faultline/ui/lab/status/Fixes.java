@@ -17,9 +17,11 @@ import io.faultline.fabric.vm.VmSpec;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.MissCause;
 import io.faultline.planning.result.verdict.Phrases;
+import io.faultline.planning.simulation.HostDependency;
 import io.faultline.planning.status.ResilienceRow;
 import io.faultline.planning.status.ResilienceTopic;
 import io.faultline.planning.status.ResilienceVerdict;
+import io.faultline.precondition.StartCheck;
 import io.faultline.ui.fabric.view.Thing;
 import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.ActionGroup;
@@ -61,6 +63,7 @@ final class Fixes {
         fixes.addWitness();
         if (row.verdict().compareTo(ResilienceVerdict.PARTLY_COVERED) > 0) {
             fixes.addNodes();
+            fixes.addDependencies();
             fixes.addRoles();
             fixes.addReplication();
             fixes.addDrives();
@@ -116,6 +119,31 @@ final class Fixes {
                     host -> state.isNode(host.id()) && !state.node(host.id()).paused(),
                     runs(command -> command instanceof PoolCommand.SetServerMaintenance change && !change.on()));
         }
+    }
+
+    private void addDependencies() {
+        if (row.topic() != ResilienceTopic.HOST_FAILURE && row.topic() != ResilienceTopic.HOST_MAINTENANCE) {
+            return;
+        }
+        addForVms("Move the storage of", "", vm -> lacks(vm, MissCause.LOCAL_DISKS), opens("Move-VMStorage"));
+        addForVms("Eject the ISO file of", "", vm -> lacks(vm, MissCause.LOCAL_ISO), opens("Set-VMMemory"));
+        vms().filter(vm -> lacks(vm, MissCause.MISSING_SWITCH))
+                .findFirst()
+                .ifPresent(vm -> addForHosts(
+                        "Create the switch " + vm.spec().hardware().virtualSwitch() + " on",
+                        "",
+                        host -> !StartCheck.hasSwitch(state, vm, host.id()),
+                        opens("New-VMSwitch")));
+    }
+
+    private boolean lacks(Vm vm, MissCause cause) {
+        return HostDependency.findInCluster(state, vm)
+                .filter(needs -> needs.cause() == cause)
+                .isPresent();
+    }
+
+    private Stream<Vm> vms() {
+        return hosts.stream().flatMap(host -> state.vmsOn(host.id()).stream()).filter(Vm::holdsMemory);
     }
 
     private void addRoles() {
@@ -211,9 +239,7 @@ final class Fixes {
     }
 
     private void addForVms(String verb, String effect, Predicate<Vm> selected, Predicate<Action> cure) {
-        Stream<Target> vms = hosts.stream()
-                .flatMap(host -> state.vmsOn(host.id()).stream())
-                .filter(vm -> vm.holdsMemory() && selected.test(vm))
+        Stream<Target> vms = vms().filter(selected)
                 .map(vm -> new Target(vm.id().title(), new Thing("vm", vm.id().name())));
         addFor(verb, effect, vms, cure);
     }

@@ -186,7 +186,7 @@ class DesignSimulationTest {
     }
 
     private static FailureResult swept(FailureImpact impact) {
-        return new FailureResult(impact.failure(), List.of(), List.of(), "", List.of(), Optional.of(impact));
+        return new FailureResult(impact.failure(), List.of(), List.of(), "", List.of(), Optional.of(impact), false);
     }
 
     private static Optional<SimulatedResult> runs(DesignResult design, Need need) {

@@ -82,6 +82,32 @@ class ResiliencePanelFlowTest extends AbstractBrowserlessFlow {
     }
 
     @Test
+    void aLocalDiskAndAMissingSwitchLeadToTheirWizards() {
+        SimulatedBrowser browser = sandbox("""
+                cluster:
+                  name: CLU1
+                  witness: { kind: cloud, name: w1 }
+                  nodes: [{ name: HV01, switches: [LAN, DMZ] }, { name: HV02, switches: [LAN] }]
+                storage: [{ name: SAN1, volumes: [CSV1] }, { name: Local, host: HV01, volumes: [D] }]
+                vms:
+                  - { name: ERP01, on: HV01, switch: LAN, volume: D }
+                  - { name: WEB01, on: HV01, switch: DMZ, volume: CSV1 }
+                  - { name: APP01, on: HV01, switch: LAN, volume: CSV1, iso: 'C:\\os.iso' }
+                """);
+
+        awaitRow(
+                browser,
+                1,
+                "Not covered",
+                "Move the storage of ERP01…",
+                "Create the switch DMZ on HV02…",
+                "Eject the ISO file of APP01…");
+        assertThat(browser.press("Create the switch DMZ on HV02… (host failure)")
+                        .text())
+                .contains("New-VMSwitch");
+    }
+
+    @Test
     void showMePlaysAManualFailoverAndOneClickTakesItBack() {
         SimulatedBrowser browser =
                 awaitRow(sandbox(REPLICATED), 4, "Site failure", "Covered (manual)", "Hyper-V Replica");
