@@ -97,7 +97,7 @@ export class BenchDock extends LitElement {
     const { available } = this;
     if (this.open) return Math.max(available * 0.46, Math.min(540, available - 400));
     if (this.small && !this.hasOutput) return available - MIN_CLOSED;
-    return Math.max(available * 0.6, Math.min(this.small ? 480 : 440, available - 220));
+    return Math.max(available * 0.6, Math.min(this.small ? 500 : 440, available - 220));
   }
 
   private onOutput = (event: CustomEvent<{ fresh: number }>): void => {

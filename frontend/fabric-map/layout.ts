@@ -104,11 +104,10 @@ export function layOut(view: MapView, paneWidth: number, paneHeight: number): La
   const usual = place(view, paneWidth, paneHeight, Infinity, ALWAYS_LISTED);
   const overflows = (layout: Layout) => layout.height * layout.scale > paneHeight + 1;
   if (Object.keys(view.vms).length <= FEW_VMS || !overflows(usual)) return usual;
-  // A crowded map gets smaller, and then counts its running VMs, before it scrolls. It shrinks twice, because a smaller
-  // scale widens the hosts, which can add details to them.
-  const shrink = (layout: Layout, listed: number) =>
-    overflows(layout) ? place(view, paneWidth, paneHeight, Math.max(MIN_SCALE, paneHeight / layout.height), listed) : layout;
-  return shrink(shrink(shrink(usual, ALWAYS_LISTED), ALWAYS_LISTED), 2);
+  // A crowded map gets smaller, and then counts its running VMs, before it scrolls.
+  const scale = Math.max(MIN_SCALE, paneHeight / usual.height);
+  const smaller = place(view, paneWidth, paneHeight, scale, ALWAYS_LISTED);
+  return overflows(smaller) ? place(view, paneWidth, paneHeight, scale, 2) : smaller;
 }
 
 /** Places everything at no more than a scale, and lists at least so many VMs of each host. */
