@@ -91,7 +91,8 @@ class ResiliencePanelIT extends Journey {
     private void assertMapIsWhole() {
         page.waitForCondition(() -> {
             var picture = page.locator("fabric-map svg").first().boundingBox();
-            return picture.y + picture.height <= page.locator("bench-dock").boundingBox().y + 2;
+            var dock = page.locator("bench-dock").boundingBox();
+            return picture != null && dock != null && picture.y + picture.height <= dock.y + 2;
         });
     }
 }

@@ -297,6 +297,7 @@ public record InventoryVm(
     /// @param priority       0, 1000, 2000 or 3000, as in `Get-ClusterGroup`
     /// @param possibleOwners empty for all nodes
     /// @param replicaServer  empty if it is not replicated
+    /// @param hostDependency a sentence that says what it needs that only its host has; only a sandbox reports that
     public record Settings(
             @Nullable Boolean clustered,
             @Nullable Integer priority,
@@ -304,13 +305,34 @@ public record InventoryVm(
             List<String> possibleOwners,
             List<String> antiAffinityClasses,
             String replicaServer,
-            @Nullable Integer replicationSeconds) {
+            @Nullable Integer replicationSeconds,
+            @Nullable String hostDependency) {
 
         public static final Settings UNKNOWN = new Settings(null, null, null, List.of(), List.of(), "", null);
 
         public Settings {
             possibleOwners = List.copyOf(possibleOwners);
             antiAffinityClasses = List.copyOf(antiAffinityClasses);
+        }
+
+        /// Creates the settings of a VM without a known dependency on its host.
+        public Settings(
+                @Nullable Boolean clustered,
+                @Nullable Integer priority,
+                @Nullable Boolean processorCompatibility,
+                List<String> possibleOwners,
+                List<String> antiAffinityClasses,
+                String replicaServer,
+                @Nullable Integer replicationSeconds) {
+            this(
+                    clustered,
+                    priority,
+                    processorCompatibility,
+                    possibleOwners,
+                    antiAffinityClasses,
+                    replicaServer,
+                    replicationSeconds,
+                    null);
         }
     }
 }

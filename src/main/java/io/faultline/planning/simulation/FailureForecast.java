@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// What a [LiveFailure] would do from one moment on. Running its commands at their times reproduces it.
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 /// @param end when the outcome is visible
 /// @param interruptions the VMs that stop responding
 /// @param offline those of them that do not return, each with the reason
-/// @param obstacle a sentence that says why planned work cannot finish; otherwise empty
+/// @param obstacle a sentence that says why planned work cannot finish, or why users cannot reach a VM that
+/// returns; otherwise empty
 public record FailureForecast(
         LiveFailure failure,
         List<Outcome.Line> commands,
@@ -77,6 +79,19 @@ public record FailureForecast(
                 end,
                 interruptions.stream().filter(vm -> vms.test(vm.name())).toList(),
                 offline.stream().filter(vm -> vms.test(vm.vm())).toList(),
+                obstacle);
+    }
+
+    /// Returns the forecast with other explanations for the VMs that stay off.
+    public FailureForecast explainedBy(UnaryOperator<SimulatedMiss> explanation) {
+        return new FailureForecast(
+                failure,
+                commands,
+                failover,
+                changes,
+                end,
+                interruptions,
+                offline.stream().map(explanation).toList(),
                 obstacle);
     }
 

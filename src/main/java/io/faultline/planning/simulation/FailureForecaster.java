@@ -103,7 +103,26 @@ public final class FailureForecaster {
                         .map(vm -> new FailureForecast.InterruptedVm(vm.vm().title(), vm.recovery(), vm.dataLoss()))
                         .toList(),
                 offline,
-                work.obstacle);
+                work.obstacle.isEmpty() && offline.isEmpty() ? unreachable(failure, run) : work.obstacle);
+    }
+
+    /// Returns a sentence about the first VM that runs again, but that users no longer reach; empty if there is none.
+    private String unreachable(LiveFailure failure, FailureRun run) {
+        FabricState before = snapshot.state();
+        FabricState after = run.state();
+        return run.interruptions().stream()
+                .map(interruption -> before.vm(interruption.vm()))
+                .filter(vm -> !HostDependency.isIsolated(before, vm, vm.owner()))
+                .flatMap(vm -> after.vmsCalled(vm.id().title()))
+                .filter(vm -> Services.answers(vm)
+                        && !after.replicas().isTestVm(vm.id())
+                        && HostDependency.isIsolated(after, vm, vm.owner()))
+                .findFirst()
+                .map(vm -> "If " + failure.describe() + ", " + vm.id().title()
+                        + " starts again, but users cannot reach it: "
+                        + Phrases.lowerFirst(
+                                HostDependency.isolatedOn(vm, vm.owner()).explanation()))
+                .orElse("");
     }
 
     /// When a whole site fails, it does not matter why a VM had no other node there.

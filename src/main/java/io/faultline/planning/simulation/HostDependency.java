@@ -1,9 +1,11 @@
 package io.faultline.planning.simulation;
 
+import io.faultline.connectivity.VmLink;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.fabric.vm.VmHardware;
 import io.faultline.planning.result.verdict.MissCause;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.SimulatedMiss;
@@ -35,6 +37,20 @@ public final class HostDependency {
                 : Optional.empty();
     }
 
+    /// Returns whether users could not reach a VM that runs on a host.
+    static boolean isIsolated(FabricState state, Vm vm, HostId host) {
+        VmHardware hardware = vm.spec().hardware();
+        return (!hardware.virtualSwitch().isEmpty() || hardware.disconnected())
+                && VmLink.on(state, vm, host) == VmLink.ISOLATED;
+    }
+
+    static SimulatedMiss isolatedOn(Vm vm, HostId host) {
+        return new SimulatedMiss(
+                vm.id().title(),
+                MissCause.ISOLATED_SWITCH,
+                "It is not connected to an external virtual switch on " + host + ".");
+    }
+
     private static Optional<SimulatedMiss> find(FabricState state, Vm vm, HostId host, List<HostId> all) {
         String name = vm.id().title();
         Optional<Volume> local = vm.spec().volumes().stream()
@@ -55,7 +71,8 @@ public final class HostDependency {
                     "Its DVD drive holds " + vm.spec().hardware().iso() + ", which only one host can read."));
         }
         if (StartCheck.hasSwitch(state, vm, host)) {
-            return Optional.empty();
+            return Optional.of(isolatedOn(vm, host))
+                    .filter(_ -> isIsolated(state, vm, host) && !isIsolated(state, vm, vm.owner()));
         }
         List<String> without = all.stream()
                 .filter(other -> !StartCheck.hasSwitch(state, vm, other))

@@ -106,7 +106,8 @@ public final class OutageCause {
         if (owners.isEmpty()) {
             return miss(vm, MissCause.NO_POSSIBLE_OWNER, "None of its possible owners is left.");
         }
-        Optional<SimulatedMiss> dependency = HostDependency.find(state, vm, owners);
+        Optional<SimulatedMiss> dependency =
+                HostDependency.find(state, vm, owners).filter(needs -> needs.cause() != MissCause.ISOLATED_SWITCH);
         if (dependency.isPresent()) {
             return dependency.get();
         }

@@ -21,6 +21,7 @@
             "advisor::format",
             "processor",
             "blueprint",
+            "connectivity",
             "console",
             "simulation",
             "source",

@@ -45,6 +45,8 @@ final class CalculatedRows {
     /// The rule on the loss of one node. The others on quorum concern more than a host failure.
     private static final String ONE_NODE_QUORUM = "DQU-002";
 
+    private static final String RESTRICTED_VMS = "DPL-017";
+
     private final CurrentCluster cluster;
     private final DesignResult assessed;
     private final Set<Need> required;
@@ -87,7 +89,8 @@ final class CalculatedRows {
     List<ResilienceRow> build() {
         return Stream.of(ResilienceTopic.values())
                 .map(topic -> switch (topic) {
-                    case HOST_MAINTENANCE, HOST_FAILURE, STORAGE_MOVE, SITE_FAILURE -> situation(topic);
+                    case HOST_MAINTENANCE, HOST_FAILURE -> withDependency(situation(topic));
+                    case STORAGE_MOVE, SITE_FAILURE -> situation(topic);
                     case STORAGE_FAILURE -> storage();
                     case PROCESSORS -> processors();
                     case QUORUM -> quorum();
@@ -133,6 +136,20 @@ final class CalculatedRows {
         // Every host can migrate, so that says nothing about what its owner expects.
         boolean planned = topic == ResilienceTopic.HOST_MAINTENANCE || topic == ResilienceTopic.STORAGE_MOVE;
         return row.withTechnology(technology).withSuggestion(Optional.empty(), !planned || isExpected(need));
+    }
+
+    /// The rule on restricted VMs speaks of possible owners, which only stand in for a dependency on the host.
+    private ResilienceRow withDependency(ResilienceRow row) {
+        return cluster.vms().stream()
+                .flatMap(vm -> Stream.ofNullable(vm.source().settings().hostDependency())
+                        .map(reason -> vm.source().name() + " can run only on its host: " + Phrases.lowerFirst(reason)))
+                .findFirst()
+                .filter(_ -> row.verdict() == NOT_COVERED && row.cites(RESTRICTED_VMS))
+                .map(reason -> row.atBest(NOT_COVERED, reason)
+                        .withRules(row.rules().stream()
+                                .filter(rule -> !rule.rule().equals(RESTRICTED_VMS))
+                                .toList()))
+                .orElse(row);
     }
 
     private boolean isExpected(Need need) {

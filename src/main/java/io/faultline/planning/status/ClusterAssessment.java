@@ -21,6 +21,7 @@ import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.MissCause;
 import io.faultline.planning.result.verdict.RecoveryFigure;
+import io.faultline.planning.result.verdict.SimulatedMiss;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.FailureForecast;
@@ -47,6 +48,8 @@ public final class ClusterAssessment {
     /// The group of each VM, by its name in the design and in the inventory.
     private final Map<String, VmGroup> groups = new HashMap<>();
 
+    private final Map<String, String> dependencies = new HashMap<>();
+
     /// Runs the design rules.
     public ClusterAssessment(CurrentCluster cluster, Assessor rules) {
         this.cluster = cluster;
@@ -65,6 +68,9 @@ public final class ClusterAssessment {
         cluster.vms()
                 .forEach(vm -> Optional.ofNullable(groups.get(vm.name()))
                         .ifPresent(group -> groups.putIfAbsent(vm.source().name(), group)));
+        cluster.vms()
+                .forEach(vm -> Optional.ofNullable(vm.source().settings().hostDependency())
+                        .ifPresent(reason -> dependencies.put(vm.name(), reason)));
     }
 
     /// Returns the status by the rules alone.
@@ -89,10 +95,20 @@ public final class ClusterAssessment {
                         topic,
                         results.stream()
                                 .flatMap(result -> forecast(topic, result).stream())
+                                .map(forecast -> forecast.explainedBy(this::withDependency))
                                 .toList());
             }
         }
         return status;
+    }
+
+    /// The sweep knows a VM that depends on its host only as one without another owner.
+    private SimulatedMiss withDependency(SimulatedMiss miss) {
+        String reason = dependencies.get(miss.vm());
+        return reason != null
+                        && (miss.cause() == MissCause.NO_POSSIBLE_OWNER || miss.cause() == MissCause.NOT_CLUSTERED)
+                ? new SimulatedMiss(miss.vm(), miss.cause(), reason)
+                : miss;
     }
 
     private static Optional<FailureForecast> forecast(ResilienceTopic topic, FailureResult result) {

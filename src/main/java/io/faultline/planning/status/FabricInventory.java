@@ -146,6 +146,9 @@ public final class FabricInventory {
                                 .orElse(""),
                         replication
                                 .map(one -> (int) one.settings().interval().toSeconds())
+                                .orElse(null),
+                        HostDependency.findInCluster(state, vm)
+                                .map(SimulatedMiss::explanation)
                                 .orElse(null)),
                 "",
                 dynamic == null

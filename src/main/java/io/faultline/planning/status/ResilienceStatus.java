@@ -35,7 +35,7 @@ public record ResilienceStatus(List<ResilienceRow> rows, PolicyCompliance compli
                 new ArrayList<>(failed.topic().need().map(Need::key).stream().toList());
         // VMs that only return too late have found a host.
         if (failed.topic() == ResilienceTopic.HOST_FAILURE
-                && !failed.forecast().orElseThrow().isSurvived()) {
+                && !failed.forecast().orElseThrow().offline().isEmpty()) {
             keys.add("spareHosts");
         }
         List<ComplianceRow> limits = compliance.rows().stream()

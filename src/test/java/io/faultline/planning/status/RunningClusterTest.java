@@ -135,9 +135,28 @@ class RunningClusterTest {
         assertThat(simulated.forecast().orElseThrow().offline())
                 .extracting(SimulatedMiss::cause)
                 .containsExactlyElementsOf(Stream.ofNullable(cause).toList());
+        assertThat(calculated.summary()).doesNotContain("possible owner");
         assertThat(calculated.verdict())
                 .isEqualTo(simulated.verdict())
                 .isEqualTo(cause == null ? COVERED : NOT_COVERED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"External, COVERED", "Internal, NOT_COVERED"})
+    void aVmThatUsersCannotReachAfterItsRestartIsNotCovered(String type, ResilienceVerdict verdict) {
+        FabricState state = Blueprint.read("b.yaml", """
+                cluster:
+                  name: CLU1
+                  witness: { kind: cloud, name: w1 }
+                  nodes: [{ name: HV01, switches: [LAN] }, { name: HV02, switches: [{ name: LAN, type: %s }] }]
+                storage: [{ name: SAN1, volumes: [CSV1] }]
+                vms: [{ name: SQL01, on: HV01, switch: LAN }]
+                """.formatted(type)).state();
+
+        ResilienceRow row = assess(state, "").row(HOST_FAILURE);
+
+        assertThat(row.verdict()).isEqualTo(verdict);
+        assertThat(row.forecast().orElseThrow().isSurvived()).isEqualTo(verdict == COVERED);
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.faultline.advisor.facts.PoolCapacity;
 import io.faultline.advisor.facts.ProcessorMix;
 import io.faultline.planning.assessment.check.DesignRuleRunner;
 import io.faultline.planning.environment.Environment;
-import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.compliance.PolicyCompliance;
@@ -110,7 +109,6 @@ public final class OverviewBuilder {
                         + facts.imported
                                 .flatMap(Environment::capacityNotice)
                                 .map(notice -> ". " + notice)
-                                .or(this::ownersNotice)
                                 .orElse(""),
                 idle ? List.of() : findings(offline, unmet),
                 unknown(),
@@ -121,17 +119,6 @@ public final class OverviewBuilder {
                 capacity.oneDown(worst, recovers),
                 worst,
                 judged);
-    }
-
-    private Optional<String> ownersNotice() {
-        return facts.imported
-                .filter(environment -> environment.source() == InventorySource.SANDBOX
-                        && facts.vms.stream()
-                                .anyMatch(vm ->
-                                        vm.source().settings().possibleOwners().size() == 1))
-                .map(
-                        _ ->
-                                ". A VM whose disks, ISO file or virtual switch only one node has counts as having one possible owner; Import details names it.");
     }
 
     /// Returns nothing until all hosts are simulated, or if the result follows from an assumed size, cluster or

@@ -15,6 +15,7 @@ public enum MissCause {
     LOCAL_DISKS("Move its disks to cluster storage"),
     LOCAL_ISO("Eject the ISO file, or store it where every node can read it"),
     MISSING_SWITCH("Create a virtual switch with the same name on every node"),
+    ISOLATED_SWITCH("Connect it to an external virtual switch on every node"),
     NO_MEMORY("Add memory or a host where it must start"),
     NOT_RESTARTED("Check its failover settings and its replica"),
     QUICK_MIGRATION("Set its priority to Medium or higher"),

@@ -16,6 +16,7 @@ import io.faultline.planning.result.compliance.ComplianceRow;
 import io.faultline.planning.result.compliance.ComplianceState;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.verdict.Check;
+import io.faultline.planning.result.verdict.MissCause;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.status.ForecastText;
 import io.faultline.planning.status.ResilienceRow;
@@ -133,6 +134,12 @@ public final class StatusRows extends Div {
                 .map(ForecastText::describe)
                 .ifPresent(text -> notes.add(
                         row.summary().contains(text) ? "This is the worst simulated case." : "Simulated: " + text));
+        if (place == Place.SANDBOX
+                && row.forecast().stream()
+                        .flatMap(forecast -> forecast.offline().stream())
+                        .anyMatch(vm -> vm.cause() == MissCause.NO_MEMORY)) {
+            notes.add("Give the VMs less memory under Settings, or add memory or a host under Edit environment.");
+        }
         row.suggestion()
                 .filter(_ -> place != Place.LAB)
                 .map(Technology::displayName)

@@ -185,8 +185,8 @@ final class VolumeViews {
         List<Vm> failed =
                 owners.stream().filter(vm -> vm.role() == RoleState.FAILED).toList();
         if (!failed.isEmpty()) {
-            return "The data of " + VolumeTroubles.named(failed)
-                    + " is intact, but no node has capacity for a restart.";
+            return "The data of " + VolumeTroubles.named(failed) + " is intact, but the cluster could not restart "
+                    + (failed.size() == 1 ? "it." : "them.");
         }
         Optional<String> copying = copying(state, volume);
         if (copying.isPresent()) {

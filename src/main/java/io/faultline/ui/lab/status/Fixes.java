@@ -27,6 +27,8 @@ import io.faultline.ui.lab.actions.Action;
 import io.faultline.ui.lab.actions.ActionGroup;
 import io.faultline.ui.lab.actions.Actions;
 import io.faultline.ui.lab.actions.ClusterActions;
+import io.faultline.ui.lab.wizards.NewSwitchWizard;
+import io.faultline.ui.lab.wizards.NewVmWizard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,15 +127,31 @@ final class Fixes {
         if (row.topic() != ResilienceTopic.HOST_FAILURE && row.topic() != ResilienceTopic.HOST_MAINTENANCE) {
             return;
         }
-        addForVms("Move the storage of", "", vm -> lacks(vm, MissCause.LOCAL_DISKS), opens("Move-VMStorage"));
+        addForVms(
+                "Move the storage of",
+                "",
+                vm -> lacks(vm, MissCause.LOCAL_DISKS)
+                        && state.maintenance().move(vm.id()).isEmpty(),
+                opens("Move-VMStorage"));
         addForVms("Eject the ISO file of", "", vm -> lacks(vm, MissCause.LOCAL_ISO), opens("Set-VMMemory"));
-        vms().filter(vm -> lacks(vm, MissCause.MISSING_SWITCH))
+        vms().filter(vm -> lacks(vm, MissCause.MISSING_SWITCH)).findFirst().ifPresent(this::addSwitch);
+    }
+
+    private void addSwitch(Vm vm) {
+        String name = vm.spec().hardware().virtualSwitch();
+        hosts.stream()
+                .map(Host::id)
+                .filter(host -> !StartCheck.hasSwitch(state, vm, host)
+                        && NewVmWizard.obstacle(state, host).isEmpty())
                 .findFirst()
-                .ifPresent(vm -> addForHosts(
-                        "Create the switch " + vm.spec().hardware().virtualSwitch() + " on",
+                .ifPresent(host -> add(
+                        "Create the switch " + name + " on " + host + "…",
                         "",
-                        host -> !StartCheck.hasSwitch(state, vm, host.id()),
-                        opens("New-VMSwitch")));
+                        List.of(new Action.Wizard(
+                                "New Virtual Switch…",
+                                "New-VMSwitch",
+                                now -> NewSwitchWizard.of(now, host, name),
+                                ""))));
     }
 
     private boolean lacks(Vm vm, MissCause cause) {

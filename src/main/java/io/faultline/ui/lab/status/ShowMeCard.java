@@ -141,7 +141,10 @@ final class ShowMeCard extends Div {
         ObservedOutcome expected = ObservedOutcome.expectedBy(forecast);
         NativeTable table = Controls.table("Outcome", "Forecast", "Result");
         Controls.addRow(table, "Stays off", names(expected), names(result));
-        Controls.addRow(table, "Recovery time", recovery(expected), recovery(result));
+        boolean partial =
+                !expected.offline().isEmpty() && expected.recoveryTime().isPositive();
+        Controls.addRow(
+                table, partial ? "Recovery time of the others" : "Recovery time", recovery(expected), recovery(result));
         Controls.addRow(table, "Data loss", time(expected.dataLoss()), time(result.dataLoss()));
         comparison.add(table);
         end(ForecastText.describe(forecast)

@@ -23,6 +23,11 @@ public final class NewSwitchWizard {
     private NewSwitchWizard() {}
 
     public static CommandWizard of(FabricState state, HostId id) {
+        return of(state, id, "New Virtual Switch");
+    }
+
+    /// Returns the form with a proposed name.
+    public static CommandWizard of(FabricState state, HostId id, String proposedName) {
         Host host = state.host(id);
         List<Host> nodes = host.node() == null
                 ? List.of(host)
@@ -36,7 +41,7 @@ public final class NewSwitchWizard {
                 .toList();
         Predicate<String> taken = host.software().hyperV()::has;
         FieldSpec<String> name = FormFields.text("name", "Name")
-                .withDefault(WizardChecks.defaultName("New Virtual Switch", taken))
+                .withDefault(WizardChecks.defaultName(proposedName, taken))
                 .validate(WizardChecks::name)
                 .validate(taken.negate(), id + " has a virtual switch with this name. Enter another name.");
         FieldSpec<SwitchType> type = FormFields.choice(

@@ -104,7 +104,7 @@ class ResiliencePanelFlowTest extends AbstractBrowserlessFlow {
                 "Eject the ISO file of APP01…");
         assertThat(browser.press("Create the switch DMZ on HV02… (host failure)")
                         .text())
-                .contains("New-VMSwitch");
+                .contains("New-VMSwitch -Name DMZ");
     }
 
     @Test
