@@ -32,7 +32,9 @@ class ResiliencePanelIT extends Journey {
         toggle.press("Enter");
 
         Locator row = page.locator("[data-topic=hostFailure]");
+        assertThat(row).isVisible();
         row.locator("summary").press("Enter");
+        assertThat(row.getByText("Show me")).isVisible();
         row.getByText("Show me").press("Enter");
         assertThat(page.locator(".show-me tbody tr")).hasCount(3);
         assertThat(page.locator(".show-me")).not().containsText("differs");
