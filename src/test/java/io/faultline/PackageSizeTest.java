@@ -31,7 +31,7 @@ class PackageSizeTest {
             Map.entry("rehearsal", 45),
             Map.entry("ui.workshop", 46),
             Map.entry("workbench.live", 44),
-            Map.entry("workbench.model", 50));
+            Map.entry("workbench.model", 48));
 
     @Test
     void noPackageExceedsItsLimit() throws IOException {

@@ -1,7 +1,7 @@
 package io.faultline.authoring;
 
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.SandboxHistory.Position;
+import io.faultline.workbench.sandbox.SandboxHistory.Position;
 import java.util.Optional;
 
 /// A part of a sandbox's history that an instructor demonstrates as the solution of an exercise.

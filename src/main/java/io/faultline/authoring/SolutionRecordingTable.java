@@ -3,7 +3,7 @@ package io.faultline.authoring;
 import io.faultline.account.person.PersonId;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.SandboxHistory.Position;
+import io.faultline.workbench.sandbox.SandboxHistory.Position;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.faultline.coordination.gate.WorkOwner;
 import io.faultline.coordination.gate.WorkRequest;
 import io.faultline.workbench.live.Surroundings;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.SandboxHistory;
+import io.faultline.workbench.sandbox.SandboxHistory;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Service;

@@ -24,6 +24,7 @@ class ResiliencePanelIT extends Journey {
 
         assertThat(page.locator("[data-topic=policy]")).isInViewport();
         assertThat(page.locator(".sandbox-tools")).isInViewport();
+        assertThat(JoinIT.button(page, "Open in the advisor")).isInViewport();
         picture("resilience");
 
         Locator toggle = page.locator(".resilience-toggle");

@@ -9,7 +9,7 @@ import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.ConsoleEntry;
 import io.faultline.workbench.model.Pace;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.faultline.planning.whatif.quorum.QuorumSandbox;
 import io.faultline.workbench.model.AttemptId;
 import io.faultline.workbench.model.BenchView;
 import io.faultline.workbench.model.Pace;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.faultline.course.CourseRoom;
 import io.faultline.course.store.GuestTables;
 import io.faultline.kernel.SimTime;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -78,11 +78,7 @@ public final class FailureForecaster {
                         .filter(_ -> failure.kind() == LiveFailure.Kind.STORAGE));
         List<SimulatedMiss> offline = run.interruptions().stream()
                 .filter(vm -> vm.recovery().isEmpty())
-                .map(vm -> explain(
-                        failure,
-                        run.state().vm(vm.vm()),
-                        causes.ofOutage(vm.vm()),
-                        run.state().replicas().from(vm.vm()).isPresent()))
+                .map(vm -> explain(failure, run.state(), run.state().vm(vm.vm()), causes.ofOutage(vm.vm())))
                 .toList();
         List<SimTime> changes = run.outcome().moments();
         SimTime start = run.commands().getFirst().at();
@@ -125,12 +121,22 @@ public final class FailureForecaster {
                 .orElse("");
     }
 
-    /// When a whole site fails, it does not matter why a VM had no other node there.
-    private static SimulatedMiss explain(LiveFailure failure, Vm vm, SimulatedMiss miss, boolean replicated) {
-        boolean alone = !vm.isClustered() || miss.cause() == MissCause.NO_NODE_LEFT;
-        return failure.kind() == LiveFailure.Kind.SITE && alone && !replicated
-                ? new SimulatedMiss(miss.vm(), MissCause.NO_NODE_LEFT, "There is no replica or node at another site.")
-                : miss;
+    /// When a whole site fails, it does not matter why a VM had no other node there. Only a running environment knows
+    /// where a VM that is no role is stored; a design assumes it.
+    private static SimulatedMiss explain(LiveFailure failure, FabricState state, Vm vm, SimulatedMiss miss) {
+        if (state.replicas().from(vm.id()).isPresent()) {
+            return miss;
+        }
+        boolean noRole = miss.cause() == MissCause.NOT_CLUSTERED;
+        if (failure.kind() == LiveFailure.Kind.SITE && (noRole || miss.cause() == MissCause.NO_NODE_LEFT)) {
+            return new SimulatedMiss(miss.vm(), MissCause.NO_NODE_LEFT, "There is no replica or node at another site.");
+        }
+        return Optional.of(vm)
+                .filter(_ -> noRole)
+                .flatMap(_ -> HostDependency.findInCluster(state, vm))
+                .map(needs -> new SimulatedMiss(
+                        miss.vm(), needs.cause(), needs.explanation() + " It is also not a clustered role."))
+                .orElse(miss);
     }
 
     private static List<String> operate(LiveFailure failure, FabricState state, List<VmId> away) {

@@ -80,10 +80,7 @@ public final class OutageCause {
         }
         ClusterId clusterId = vm.spec().cluster();
         if (clusterId == null) {
-            return HostDependency.findInCluster(state, vm)
-                    .map(needs -> miss(vm, needs.cause(), needs.explanation() + " It is also not a clustered role."))
-                    .orElseGet(() -> miss(
-                            vm, MissCause.NOT_CLUSTERED, "It is not a clustered role, so no other host restarts it."));
+            return miss(vm, MissCause.NOT_CLUSTERED, "It is not a clustered role, so no other host restarts it.");
         }
         Cluster cluster = state.cluster(clusterId);
         List<HostId> nodes = cluster.nodes().stream()

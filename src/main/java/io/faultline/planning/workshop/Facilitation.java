@@ -31,7 +31,7 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;

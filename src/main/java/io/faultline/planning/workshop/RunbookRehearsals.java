@@ -12,7 +12,7 @@ import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.SandboxOpener;
 import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.ui.workshop.flow.FlowDialog;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.Optional;
 import java.util.stream.Stream;
 

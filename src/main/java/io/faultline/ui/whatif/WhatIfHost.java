@@ -5,7 +5,7 @@ import io.faultline.planning.whatif.WhatIfRules;
 import io.faultline.planning.whatif.WhatIfValues;
 import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

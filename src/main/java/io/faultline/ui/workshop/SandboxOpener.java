@@ -9,7 +9,7 @@ import io.faultline.source.ProblemException;
 import io.faultline.ui.work.PageTask;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -19,7 +19,7 @@ import io.faultline.planning.whatif.WhatIfTopic;
 import io.faultline.planning.whatif.WhatIfValues;
 import io.faultline.testing.Interleaving;
 import io.faultline.workbench.Workbench;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

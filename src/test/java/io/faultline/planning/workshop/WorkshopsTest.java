@@ -35,7 +35,7 @@ import io.faultline.planning.workshop.Workshop.Participant;
 import io.faultline.planning.workshop.Workshop.Position;
 import io.faultline.workbench.BenchRoom;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

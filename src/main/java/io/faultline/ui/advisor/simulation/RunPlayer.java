@@ -5,7 +5,7 @@ import io.faultline.planning.simulation.Fabric;
 import io.faultline.planning.simulation.Outcome;
 import io.faultline.ui.shell.Visitor;
 import io.faultline.workbench.Workbench;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 
 /// Opens a run on a free bench, for whoever may have one.
 public record RunPlayer(Workbench workbench, Visitor visitor) {

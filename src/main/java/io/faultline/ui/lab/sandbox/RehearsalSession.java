@@ -19,7 +19,7 @@ import io.faultline.ui.work.PageWork;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.model.JournalLine;
 import io.faultline.workbench.model.RetryPoint;
-import io.faultline.workbench.model.SandboxHistory;
+import io.faultline.workbench.sandbox.SandboxHistory;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

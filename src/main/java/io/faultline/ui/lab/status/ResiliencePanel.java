@@ -87,13 +87,17 @@ public final class ResiliencePanel extends Section implements Pane {
         rows = new StatusRows(sandbox ? StatusRows.Place.SANDBOX : StatusRows.Place.LAB, this::buttons);
         showMe = new ShowMeCard(bench, attempt);
         simulate = Controls.button("Simulate the failures", "small", updater::simulate);
-        openInAdvisor =
-                Controls.button("Open in the advisor", "small", () -> openAdvisor(FlowStep.TODAY, Optional.empty()));
+        openInAdvisor = Controls.link("Open in the advisor", () -> openAdvisor(FlowStep.TODAY, Optional.empty()));
         addClassName("resilience");
         setAriaLabel(TITLE);
         progress.addClassName("resilience-progress");
         Stream.of(chooser, rows, simulate, openInAdvisor).forEach(part -> part.setVisible(false));
-        body.add(progress, chooser, showMe, rows, Pieces.div("resilience-actions", simulate, openInAdvisor, refusal));
+        body.add(
+                Pieces.div("resilience-status", progress, openInAdvisor, refusal),
+                chooser,
+                showMe,
+                rows,
+                Pieces.div("resilience-actions", simulate));
         design.filter(_ -> !attempt.isReadOnly()).ifPresent(origin -> {
             var back = new Anchor("/" + origin.address(), "Back to the design");
             back.addClassName("resilience-back");
@@ -273,6 +277,20 @@ public final class ResiliencePanel extends Section implements Pane {
         });
     }
 
+    /// Returns whether a fix may be under way that cannot finish while the clock is paused.
+    private boolean waitsForClock() {
+        if (!canAct() || last == null || last.view().pace().running() || showMe.isVisible()) {
+            return false;
+        }
+        FabricState state = last.view().state();
+        return state.vms().stream()
+                .anyMatch(vm -> state.maintenance().move(vm.id()).isPresent()
+                        || state.migrationOf(vm.id()).isPresent()
+                        || (vm.isRunning()
+                                && !vm.heartbeatOk()
+                                && state.host(vm.owner()).isRunning()));
+    }
+
     private final class Display implements StatusUpdater.Listener {
         @Override
         public void assessed(StatusUpdater.Result result) {
@@ -303,6 +321,7 @@ public final class ResiliencePanel extends Section implements Pane {
                         + Phrases.lowerFirst(result.remaining().getFirst().title()) + "…");
             } else {
                 progress.setText((changed == 0 ? "As of " : Plural.of(changed, "row") + " changed, as of ") + time + "."
+                        + (waitsForClock() ? " A VM is still starting or moving; select Play." : "")
                         + (result.simulates()
                                 ? ""
                                 : " This environment is large, so failures are simulated on request."));

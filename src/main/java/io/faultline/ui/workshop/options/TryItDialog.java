@@ -11,7 +11,7 @@ import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -12,7 +12,7 @@ import io.faultline.ui.workshop.WorkshopServices;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.summary.ExemptionDialog;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

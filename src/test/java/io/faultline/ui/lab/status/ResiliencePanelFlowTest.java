@@ -9,7 +9,7 @@ import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.lab.BenchScreen;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -105,6 +105,22 @@ class ResiliencePanelFlowTest extends AbstractBrowserlessFlow {
         assertThat(browser.press("Create the switch DMZ on HV02… (host failure)")
                         .text())
                 .contains("New-VMSwitch -Name DMZ");
+    }
+
+    @Test
+    void aStorageMoveThatIsUnderWayIsNotOfferedAgain() {
+        SimulatedBrowser browser = awaitRow(sandbox("""
+                cluster: { name: CLU1, witness: { kind: cloud, name: w1 }, nodes: [HV01, HV02] }
+                storage: [{ name: SAN1, volumes: [CSV1] }, { name: Local, host: HV01, volumes: [D] }]
+                vms: [{ name: ERP01, on: HV01, volume: D }]
+                """), 1, "Move the storage of ERP01…");
+
+        browser.press("Move the storage of ERP01… (host failure)")
+                .press("Move storage")
+                .await(() -> assertThat(browser.texts(".resilience-progress").getFirst())
+                        .contains("select Play"));
+
+        assertThat(settled(browser).texts(".resilience-row").get(1)).doesNotContain("Move the storage");
     }
 
     @Test

@@ -17,7 +17,7 @@ import io.faultline.ui.lab.BenchScreen;
 import io.faultline.workbench.Attempt;
 import io.faultline.workbench.Workbench;
 import io.faultline.workbench.model.AttemptId;
-import io.faultline.workbench.model.Prepared;
+import io.faultline.workbench.sandbox.Prepared;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

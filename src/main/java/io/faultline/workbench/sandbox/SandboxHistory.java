@@ -1,9 +1,12 @@
-package io.faultline.workbench.model;
+package io.faultline.workbench.sandbox;
 
 import io.faultline.blueprint.ScriptFile;
 import io.faultline.blueprint.ScriptFile.TimedCommand;
 import io.faultline.kernel.SimTime;
 import io.faultline.stored.OldJournalLines;
+import io.faultline.workbench.model.CommandLine;
+import io.faultline.workbench.model.JournalLine;
+import io.faultline.workbench.model.Written;
 import java.util.List;
 
 /// The stored history of a sandbox.

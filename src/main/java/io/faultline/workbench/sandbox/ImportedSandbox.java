@@ -1,5 +1,6 @@
-package io.faultline.workbench.model;
+package io.faultline.workbench.sandbox;
 
+import io.faultline.workbench.model.AttemptId;
 import java.util.List;
 
 /// A sandbox that was created from a file.

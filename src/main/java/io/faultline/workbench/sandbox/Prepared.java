@@ -1,4 +1,4 @@
-package io.faultline.workbench.model;
+package io.faultline.workbench.sandbox;
 
 import io.faultline.kernel.SimTime;
 import java.util.List;
