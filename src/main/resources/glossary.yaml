@@ -25,10 +25,16 @@
 - term: Drain
   also: [draining, drained]
   definition: To pause a cluster node and move its roles to other nodes before maintenance.
+- term: DRS
+  also: [Distributed Resource Scheduler]
+  definition: VMware's automatic placement of VMs. The closest in Hyper-V are VM load balancing in a failover cluster, and Dynamic Optimization in Virtual Machine Manager.
 - term: Dynamic quorum
   definition: The cluster removes and restores the votes of nodes as they leave and join, so that it can survive sequential failures.
 - term: Dynamic witness
   definition: The cluster gives the witness a vote only when that makes the total number of votes odd.
+- term: EVC
+  also: [Enhanced vMotion Compatibility]
+  definition: VMware's setting that gives all hosts of a cluster the same processor features. Hyper-V has processor compatibility mode, which is set for each VM.
 - term: Failback
   also: [fail back]
   definition: Moving a role or a replicated VM back to its original node or site.
@@ -108,6 +114,9 @@
   definition: A live migration that also moves the VM's storage, between hosts that share none.
 - term: Split-brain
   definition: Two sides that cannot reach each other both run the same workload, so that their data diverges.
+- term: SRM
+  also: [Site Recovery Manager]
+  definition: VMware's orchestration of a failover to another site. For Hyper-V, Hyper-V Replica copies the VMs and a runbook orders the failover; Azure Site Recovery has recovery plans.
 - term: Storage migration
   also: [Storage Live Migration]
   definition: Moving the virtual disks of a running VM to another volume.
@@ -118,6 +127,8 @@
 - term: Storage Spaces Direct
   also: [S2D]
   definition: Software-defined storage that combines the local drives of cluster nodes into shared, fault-tolerant volumes without a SAN.
+- term: Storage vMotion
+  definition: VMware's move of the disks of a running VM. In Hyper-V, this is storage migration.
 - term: Stretch cluster
   definition: One failover cluster with nodes in two sites and storage that is replicated between them.
 - term: Test failover
@@ -129,6 +140,12 @@
 - term: Unmonitored
   exact: yes
   definition: The state of a clustered VM whose node is isolated. The VM may still be running.
+- term: vMotion
+  definition: VMware's move of a running VM to another host. In Hyper-V, this is live migration.
+- term: vSAN
+  definition: VMware's shared storage on the local drives of the hosts. In Windows Server, this is Storage Spaces Direct.
+- term: vSphere HA
+  definition: VMware's restart of VMs on other hosts after a host failure. In Windows Server, this is Failover Clustering, which also needs quorum.
 - term: Witness
   also: [witnesses]
   definition: A disk, file share or Azure storage account that provides an additional quorum vote.

@@ -137,7 +137,7 @@ public final class DecisionReport {
                 new SummaryPages(reasons, risks, bill, findings, notes).write(subject + " · " + design.name()),
                 new DecisionReport(scenario, reasons, false).appendix(evidence, notes),
                 new DecisionReport(scenario, reasons, true).appendix(evidence, notes),
-                findings.map(VmTableBuilder::build),
+                findings.map(found -> VmTableBuilder.build(found, migration)),
                 Optional.of(bill));
     }
 

@@ -1,6 +1,8 @@
 package io.faultline.planning.report;
 
 import io.faultline.planning.environment.Environment;
+import io.faultline.planning.environment.migration.MigrationPlan;
+import io.faultline.planning.environment.migration.VmReadiness;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.report.VmTable.Amount;
 import io.faultline.planning.report.VmTable.Text;
@@ -17,7 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the [VmTable]. Sizes are those of the inventory, never assumed ones; for each type of failure, a VM has its
@@ -40,6 +44,8 @@ final class VmTableBuilder {
             "Operating system");
     private static final List<String> RESULT_COLUMNS =
             List.of("result", "recovery time (s)", "data loss (s)", "reason");
+    private static final List<String> CONVERSION_COLUMNS =
+            List.of("Target generation", "Guest support", "Guest support: reason");
     private static final Comparator<VmOutcome> SEVERITY = Comparator.comparing(VmOutcome::isLost)
             .thenComparing(outcome -> outcome.target() == VmOutcome.Target.MISSED)
             .thenComparing(outcome -> !outcome.simulated())
@@ -50,7 +56,10 @@ final class VmTableBuilder {
 
     private VmTableBuilder() {}
 
-    static VmTable build(EnvironmentFindings findings) {
+    /// Builds the table.
+    ///
+    /// @param migration the plan for the chosen design; empty unless the inventory is from VMware
+    static VmTable build(EnvironmentFindings findings, Optional<MigrationPlan> migration) {
         Environment environment = findings.environment();
         List<Sweep> sweeps = sweeps("Current", findings.currentFailures());
         sweeps.addAll(sweeps("Design", findings.designFailures()));
@@ -80,7 +89,31 @@ final class VmTableBuilder {
             row.set(COLUMNS.indexOf("Status"), new Text("Left out: " + vm.reason()));
             rows.add(List.copyOf(row));
         }
-        return new VmTable(List.copyOf(columns), List.copyOf(rows));
+        var table = new VmTable(List.copyOf(columns), List.copyOf(rows));
+        return migration.map(plan -> withConversion(table, plan)).orElse(table);
+    }
+
+    /// The columns come last, so that the others have the same position for every inventory.
+    private static VmTable withConversion(VmTable table, MigrationPlan plan) {
+        Map<Value, VmReadiness> byName = new HashMap<>();
+        plan.vms().forEach(vm -> byName.put(new Text(vm.name()), vm));
+        return new VmTable(
+                Stream.concat(table.columns().stream(), CONVERSION_COLUMNS.stream())
+                        .toList(),
+                table.rows().stream()
+                        .map(row -> Stream.concat(row.stream(), conversion(byName.get(row.getFirst())))
+                                .toList())
+                        .toList());
+    }
+
+    private static Stream<Value> conversion(@Nullable VmReadiness vm) {
+        if (vm == null) {
+            return CONVERSION_COLUMNS.stream().map(_ -> VmTable.UNKNOWN);
+        }
+        return Stream.of(
+                vm.generation().isPresent() ? new Amount(vm.generation().getAsInt()) : VmTable.UNKNOWN,
+                new Text(vm.support().title()),
+                new Text(vm.reason()));
     }
 
     private static List<Sweep> sweeps(String subject, List<FailureResult> results) {

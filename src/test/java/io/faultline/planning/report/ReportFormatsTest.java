@@ -162,6 +162,9 @@ class ReportFormatsTest {
                         "Design, host failure: recovery time (s)",
                         "Design, site failure: result"))
                 .containsExactly("Does not return", "empty", 295.5, "Recovery not simulated");
+        assertThat(cells(rows.get(1), table, "Target generation", "Guest support"))
+                .containsExactly("empty", "Supported");
+        assertThat(cells(rows.get(4), table, "Guest support")).containsExactly("empty");
         assertThat(cells(rows.get(2), table, "Memory (GB)")).containsExactly("empty");
         assertThat(cells(rows.get(4), table, "Status")).containsExactly("Left out: Template");
     }

@@ -39,7 +39,17 @@ class ManualQuestionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"what is RPO, RPO", "what is a witness, Witness", "What does S2D stand for?, Storage Spaces Direct"})
+    @CsvSource({
+        "what is RPO, RPO",
+        "what is a witness, Witness",
+        "What does S2D stand for?, Storage Spaces Direct",
+        "vMotion, vMotion",
+        "what is HA, vSphere HA",
+        "DRS, DRS",
+        "vsan, vSAN",
+        "SRM, SRM",
+        "EVC, EVC"
+    })
     void aDefinitionComesFirstAndReferencesComeLater(String question, String term) {
         assertThat(firstResult(question)).startsWith(term + " Glossary");
         assertThat(firstThree(question)).noneMatch(link -> link.startsWith("/help/upgrade") || isForAuthors(link));

@@ -12,6 +12,7 @@ import io.faultline.planning.inventory.InventoryVm.Firmware;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -124,6 +125,12 @@ final class GuestLookup {
     }
 
     private VmReadiness result(VmReadiness.Support support, String reason, String page) {
-        return new VmReadiness(name, vm.operatingSystem(), support, reason, page, VmwareAppliances.productOf(vm));
+        OptionalInt generation = switch (vm.devices().firmware()) {
+            case BIOS -> OptionalInt.of(1);
+            case UEFI -> OptionalInt.of(2);
+            case null -> OptionalInt.empty();
+        };
+        return new VmReadiness(
+                name, vm.operatingSystem(), generation, support, reason, page, VmwareAppliances.productOf(vm));
     }
 }

@@ -94,4 +94,15 @@ class GuestLookupTest {
     void appliancesAreToldFromWorkloadsWithSimilarNames(String name, String system, String product) {
         assertThat(VmwareAppliances.productOf(vm(name, system, 2, null))).isEqualTo(product);
     }
+
+    @ParameterizedTest
+    @CsvSource({"BIOS, 1", "UEFI, 2", ", 0"})
+    void theTargetGenerationMatchesTheFirmware(@Nullable Firmware firmware, int generation) {
+        InventoryVm vm = vm("A", "Microsoft Windows Server 2019 (64-bit)", 2, firmware);
+
+        assertThat(GuestLookup.readiness("A", vm, WindowsVersion.WS2025)
+                        .generation()
+                        .orElse(0))
+                .isEqualTo(generation);
+    }
 }
