@@ -42,7 +42,7 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
         }
         for (RequirementSummary ours : design.byNeed()) {
             other.requirement(ours.need())
-                    .filter(theirs -> isMet(ours) && isMet(theirs))
+                    .filter(theirs -> ours.state() != VerdictState.NOT_MET && theirs.state() != VerdictState.NOT_MET)
                     .ifPresent(theirs -> compare(ours, theirs, found));
         }
         if (design.bill().lines().isEmpty() && !other.bill().lines().isEmpty()) {
@@ -88,15 +88,20 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
                 .sum();
     }
 
+    /// Beside an Unknown verdict, the figures are provisional, but they still speak for a design.
     private static void compare(RequirementSummary ours, RequirementSummary theirs, List<String> found) {
         String need = Phrases.lowerFirst(ScenarioTerms.title(ours.need()));
-        if (unprotected(ours) < unprotected(theirs)) {
+        boolean known = isMet(ours) && isMet(theirs);
+        if (known && unprotected(ours) < unprotected(theirs)) {
             found.add("meets the " + need + " requirement for more VMs");
         }
+        String basis = known ? " (" : " (provisional ";
         shorter(ours.rpo(), theirs.rpo())
-                .ifPresent(figures -> found.add("loses less data in a " + need + " (RPO " + figures + ")"));
+                .ifPresent(figures -> found.add(
+                        (known ? "loses" : "may lose") + " less data in a " + need + basis + "RPO " + figures + ")"));
         shorter(ours.rto(), theirs.rto())
-                .ifPresent(figures -> found.add("has less downtime in a " + need + " (RTO " + figures + ")"));
+                .ifPresent(figures -> found.add(
+                        (known ? "has" : "may have") + " less downtime in a " + need + basis + "RTO " + figures + ")"));
     }
 
     private static Optional<String> shorter(Optional<RecoveryFigure> ours, Optional<RecoveryFigure> theirs) {

@@ -8,6 +8,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.planning.report.DecisionNotes.Position;
 import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.testing.SharedAssessments;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,27 @@ class ChoiceSectionsTest {
         assertThat(ReportMarkdown.write(newBuild)).doesNotContain("Existing hosts, if any");
         assertThat(ReportMarkdown.write(newBuild.asPrinted())).doesNotContain("Existing hosts, if any");
         assertThat(option(upgrade, "No purchases")).contains("It misses the host failure requirement.");
+    }
+
+    @Test
+    void aChosenDesignWithAnUnknownVerdictKeepsItsAdvantages() {
+        String yaml = """
+                needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
+                have: {hosts: 3, hostMemory: 384GB, vmCount: 40, vcpus: 140, vmMemory: 520GB, vmStorage: 8TB,
+                       writes: 12MB/s, secondSite: yes, betweenSites: 1Gbit/s, sharedStorage: yes}
+                target: {compare: [storageReplica]}
+                """;
+        List<DesignResult> designs =
+                SharedAssessments.of(TestReports.scenario(yaml)).allDesigns();
+        String chosen = "Cluster with Storage Replica";
+
+        assertThat(designs)
+                .filteredOn(design -> design.label().equals(chosen))
+                .extracting(DesignResult::finalState)
+                .containsExactly(VerdictState.UNKNOWN);
+        assertThat(option(report(yaml, chosen, DecisionNotes.NONE), "Cluster with Replica (recommended)"))
+                .contains("RPO")
+                .doesNotContain(DecisionReasons.NO_ADVANTAGE);
     }
 
     @Test

@@ -108,11 +108,18 @@ public final class DesignChoices {
         return single(index -> key.matches(designs.get(index)), index -> key.equals(DesignKey.of(designs.get(index))));
     }
 
-    /// Finds a selected design after an edit, which may have changed its hosts but not its technologies.
+    /// Finds a selected design after an edit, which may have changed its hosts but not its technologies or storage.
     public Optional<Integer> findResized(DesignKey key) {
-        var anySize = new DesignKey(key.technologies(), "", "", false);
+        return findResized(key, _ -> true);
+    }
+
+    private Optional<Integer> findResized(DesignKey key, Predicate<DesignResult> sameOption) {
         return findByKey(key)
-                .or(() -> single(index -> index < proposals && anySize.matches(designs.get(index)), _ -> false));
+                .or(() -> single(
+                        index -> index < proposals
+                                && key.matchesAtAnySize(designs.get(index))
+                                && sameOption.test(designs.get(index)),
+                        _ -> false));
     }
 
     /// Finds the design of a record link. Earlier keys have only technologies, so the title gives storage and hosts.
@@ -146,14 +153,18 @@ public final class DesignChoices {
                 Optional.of(parts[0].split(",", 2)[0].toLowerCase(Locale.ROOT).replace(' ', '-')));
     }
 
-    /// Returns today's label of a stored choice; empty if it is an earlier design.
+    /// Returns today's label of a stored choice; empty if it is an earlier design. A choice follows its design to
+    /// another size, but not to another option of the same architecture, such as the one with smaller hosts.
     ///
     /// @param key empty if none was stored
     public Optional<String> currentLabel(String label, String key) {
         if (label.equals(NONE_OF_THESE)) {
             return Optional.of(label);
         }
-        return (key.isEmpty() ? findByLabel(label) : findByKey(DesignKey.parse(key))).map(labels::get);
+        return (key.isEmpty()
+                        ? findByLabel(label)
+                        : findResized(DesignKey.parse(key), design -> label.startsWith(design.label() + ": ")))
+                .map(labels::get);
     }
 
     /// Returns how pages and records name a position. It is not marked while there are no designs to compare with.

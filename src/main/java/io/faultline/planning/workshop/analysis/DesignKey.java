@@ -131,6 +131,16 @@ public record DesignKey(SortedSet<String> technologies, String configuration, St
                 && (configuration.isEmpty() || configuration.equals(configuration(design.design())));
     }
 
+    /// Returns whether a design has the same technologies, storage and kind of cluster, whatever its hosts.
+    boolean matchesAtAnySize(DesignResult design) {
+        return new DesignKey(technologies, "", "", coarse).matches(design)
+                && (configuration.isEmpty() || layout(configuration).equals(layout(configuration(design.design()))));
+    }
+
+    private static List<String> layout(String configuration) {
+        return Stream.of(configuration.split("-", -1)).limit(2).toList();
+    }
+
     public String text() {
         return String.join("+", technologies) + (configuration.isEmpty() ? "" : "." + configuration + "." + variant);
     }

@@ -50,7 +50,7 @@ public record DesignRehearsal(String procedure, StoredRehearsal.Result result, S
         return stored.subject()
                 .filter(subject -> subject.cluster().equals(designs.inputs().cluster())
                         && designs.choices()
-                                .findByKey(DesignKey.parse(subject.designKey()))
+                                .findResized(DesignKey.parse(subject.designKey()))
                                 .equals(Optional.of(index)))
                 .map(subject ->
                         subject.revision() == designs.inputs().revision() ? "" : "The inputs have changed since.");

@@ -9,9 +9,11 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.planning.design.Architecture;
 import io.faultline.planning.design.InfrastructureDesign;
+import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.workshop.Workshop;
+import io.faultline.testing.SharedAssessments;
 import io.faultline.ui.advisor.AnswerFixture;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,46 @@ class DesignChoicesTest {
         assertThat(choices(BASE, MORE_HOSTS).findByLabel(OLD_LABEL)).isEmpty();
         assertThat(choices(BASE).findByLabel(OLD_LABEL + " (5 hosts of 1 TB)")).isEmpty();
         assertThat(choices(BASE).currentLabel("None of these", "")).contains("None of these");
+    }
+
+    @Test
+    void aPositionFollowsItsOwnOptionThroughResizing() {
+        Assessment before = newHosts(0);
+        Assessment after = newHosts(60);
+        DesignChoices earlier = DesignChoices.of(before);
+        DesignChoices now = DesignChoices.of(after);
+        List<String> options = after.designs().stream().map(DesignResult::label).toList();
+        assertThat(options).contains("Cluster on shared storage", "Cluster on shared storage, smaller hosts");
+
+        for (int index = 0; index < before.designs().size(); index++) {
+            String label = earlier.labels().get(index);
+            int same = options.indexOf(before.designs().get(index).label());
+
+            assertThat(now.findByKey(DesignKey.parse(earlier.keyOf(label))))
+                    .as("resized")
+                    .isEmpty();
+            assertThat(now.currentLabel(label, earlier.keyOf(label)))
+                    .isEqualTo(Optional.of(same).filter(found -> found >= 0).map(now.labels()::get));
+        }
+    }
+
+    @Test
+    void aPositionFollowsNeitherAnotherOptionNorOtherStorage() {
+        String label = choices(BASE).labels().getFirst();
+        String key = choices(BASE).keyOf(label);
+
+        assertThat(choices(MORE_HOSTS).currentLabel(label, key)).isPresent();
+        assertThat(choices(MORE_HOSTS).currentLabel("Smaller hosts: " + BASE.title(), key))
+                .isEmpty();
+        assertThat(choices(POOLED).currentLabel(label, key)).isEmpty();
+    }
+
+    private static Assessment newHosts(int growth) {
+        return SharedAssessments.of(AnswerFixture.scenario("""
+                needs: {unplannedHostFailure: {rto: 10m}}
+                have: {hosts: 3, sharedStorage: yes, vmCount: 40, vcpus: 160, vmMemory: 1400GB, vmStorage: 4TB, growthPercent: %d}
+                target: {strategy: replace}
+                """.formatted(growth)));
     }
 
     @Test
