@@ -34,7 +34,7 @@ class RuleHistoryTest {
         List<String> deleted = RuleHistory.deletedIds().toList();
 
         assertThat(deleted)
-                .hasSize(30)
+                .hasSize(36)
                 .isSubsetOf(SHIPPED.ids())
                 .noneMatch(id -> SHIPPED.find(id).isPresent());
         assertThat(SHIPPED.disabled(deleted)).containsExactlyInAnyOrderElementsOf(deleted);
