@@ -30,7 +30,9 @@ class ScopeTableTest extends TodayFixture {
     @Test
     void vmsAreLeftOutAndIncludedWhileAParticipantWatches() {
         SimulatedBrowser owner = workshop(read(VMS), FlowStep.TODAY);
-        assertThat(owner.text()).containsOnlyOnce("VMware").contains("1 unsupported guest", "Powered off: 1 of them");
+        assertThat(owner.text()).containsOnlyOnce("VMware");
+        assertThat(owner.press("1 finding").text()).contains("1 unsupported guest", "Powered off: 1 of them");
+        owner.press("Close");
         SimulatedBrowser ann = participant(owner, "Ann", FlowStep.TODAY).press("Show VMs");
         assertThat(ann.text()).contains("<b>Ubuntu</b>").doesNotContain("Leave out", "Import again", "Edit values");
 
@@ -48,6 +50,7 @@ class ScopeTableTest extends TodayFixture {
         assertThat(check(owner, "Size powered-off VMs as running").text())
                 .contains("3 of 5 VMs in scope")
                 .doesNotContain("Disk space only");
+        owner.press("Close").press(owner.texts(".today-all-findings").getFirst());
         awaitText(owner, "1 unsupported guest", "Such VMs may still run");
     }
 
