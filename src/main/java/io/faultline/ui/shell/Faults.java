@@ -38,7 +38,7 @@ final class Faults implements ErrorHandler {
     @Override
     public void error(ErrorEvent event) {
         if (isClientDisconnect(event.getThrowable())
-                || LostPushConnection.caused(event.getThrowable())
+                || PushConnections.isLostConnection(event.getThrowable())
                 || isResponseToClosedPage(event.getThrowable())) {
             LOG.debug("The client disconnected before the response was complete");
             return;
