@@ -85,6 +85,13 @@ class RunbookRehearsalFlowTest extends AbstractBrowserlessFlow {
         page.follow("/workshops");
         asOwner(() -> beans.getBean(Facilitation.class)
                 .editScenario(workshop, _ -> Scenario.of("office.yaml", SCENARIO.replace("hosts: 2", "hosts: 3"))));
+        assertThat(runbookCard(page)).contains("Rehearsal failed", "The inputs have changed since.");
+
+        page.follow("/workshops");
+        asOwner(() -> beans.getBean(Facilitation.class)
+                .editScenario(
+                        workshop,
+                        _ -> Scenario.of("office.yaml", SCENARIO.replace("needs: {", "needs: {noExternalSan: yes, "))));
         assertThat(runbookCard(page)).doesNotContain("Rehearsal");
     }
 

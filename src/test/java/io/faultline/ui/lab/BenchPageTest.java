@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class BenchPageTest extends BrowserlessTest {
     @Test
     void aReportIsShownUntilTheNextCommandAndThenWithItsVm() {
-        try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
+        try (Seat seat = Seat.unguided("patch-a-host-without-downtime")) {
             OpenBench bench = open(seat, "logical");
             assertThat(isShown(bench, "inspector")).isFalse();
             var _ = seat.attempt().answer("stand-still", "blink");
@@ -46,7 +46,7 @@ class BenchPageTest extends BrowserlessTest {
 
     @Test
     void tabsOpenOnRequestWithAllThatHappenedBeforeAndCloseAtTheNextStep() {
-        try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
+        try (Seat seat = Seat.unguided("patch-a-host-without-downtime")) {
             OpenBench bench = open(seat, "logical");
             bench.type("Invoke-Fault -PowerLoss HV04");
             seat.pass(Duration.ofSeconds(1));
@@ -66,7 +66,7 @@ class BenchPageTest extends BrowserlessTest {
 
     @Test
     void anOpenTabClosesWhenItIsWithheld() {
-        try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
+        try (Seat seat = Seat.unguided("patch-a-host-without-downtime")) {
             OpenBench bench = open(seat, "logical");
             Glance glance = bench.last().orElseThrow();
             boolean[] offered = {true};
@@ -87,7 +87,7 @@ class BenchPageTest extends BrowserlessTest {
 
     @Test
     void quorumAppearsOnRequestAndWhenItIsLost() {
-        try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
+        try (Seat seat = Seat.unguided("patch-a-host-without-downtime")) {
             OpenBench bench = open(seat, "logical");
             bench.openPanel(Step.Panel.QUORUM);
             assertThat(isShown(bench, "quorum")).isTrue();
@@ -103,7 +103,7 @@ class BenchPageTest extends BrowserlessTest {
 
     @Test
     void aViewIsSelectedByNameIfTheEnvironmentHasIt() {
-        try (Seat seat = Seat.at("patch-a-host-without-downtime")) {
+        try (Seat seat = Seat.unguided("patch-a-host-without-downtime")) {
             OpenBench bench = open(seat, "list");
             assertThat(part(bench, "list-twin").isVisible()).isTrue();
             bench.map().selectView("storage");
