@@ -207,7 +207,9 @@ public final class FailureForecaster {
             List<HostId> owners =
                     others.stream().filter(vm.spec().policy()::allowsOwner).toList();
             if (owners.isEmpty()) {
-                return others.isEmpty() ? "no other node is up." : "no other possible owner is up.";
+                return others.isEmpty()
+                        ? "no other node is up."
+                        : "none of the other nodes that are up is a possible owner.";
             }
             return owners.stream().allMatch(node -> state.memoryFree(node) < vm.needs())
                     ? "no other node has " + Units.memory(vm.needs()) + " of free memory."

@@ -1,9 +1,11 @@
 package io.faultline.planning.simulation;
 
+import io.faultline.advisor.ActualLayout;
 /// A failure, or planned work, that can be tried on a running environment.
 ///
 /// @param component the name of the host, storage system, drive, VM or site
 /// @param command the console line that starts it
+
 public record LiveFailure(Kind kind, String component, String command) {
     public enum Kind {
         /// A node is drained, updated and restarted.
@@ -29,7 +31,11 @@ public record LiveFailure(Kind kind, String component, String command) {
             case STORAGE -> (component.contains(" ") ? "the storage “" + component + "”" : component) + " fails";
             case DRIVE -> "the drive " + component + " fails";
             case STORAGE_MOVE -> "the disks of " + component + " are moved";
-            case SITE -> "the site " + component + " fails";
+            // An inventory of one site does not name it.
+            case SITE ->
+                component.equals(ActualLayout.NONE.primary().name())
+                        ? "the primary site fails"
+                        : "the site " + component + " fails";
         };
     }
 }

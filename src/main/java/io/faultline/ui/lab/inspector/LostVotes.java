@@ -83,7 +83,7 @@ final class LostVotes extends UnorderedList {
                 lost.getKey().inTotal()
                         ? "vote unavailable" + time.map(at -> " since " + at).orElse("")
                         : time.map(at -> "vote removed from the total at " + at)
-                                .orElse("has had no vote since the lab started"));
+                                .orElse("has had no vote since the start"));
         when.addClassName("lost-when");
         Span why = new Span(loss.because());
         why.addClassName("lost-why");

@@ -1,6 +1,7 @@
 package io.faultline.ui.lab.status;
 
 import io.faultline.advisor.facts.CheckOutcome;
+import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Failback;
 import io.faultline.fabric.command.Command;
@@ -29,6 +30,7 @@ import io.faultline.ui.lab.actions.Actions;
 import io.faultline.ui.lab.actions.ClusterActions;
 import io.faultline.ui.lab.wizards.NewSwitchWizard;
 import io.faultline.ui.lab.wizards.NewVmWizard;
+import io.faultline.ui.lab.wizards.VmSettingsWizard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -185,16 +187,30 @@ final class Fixes {
                                     : row.cites("DPL-017")
                                             && !vm.spec().policy().movesLive()),
                     Action.Choose.class::isInstance);
-            addForVms(
-                    "Change the possible owners of",
-                    "",
-                    vm -> vm.isClustered()
-                            && hosts.size() > 1
-                            && hosts.stream()
-                                    .noneMatch(host -> !host.id().equals(vm.owner())
-                                            && vm.spec().policy().allowsOwner(host.id())),
-                    opens("Set-VMMemory"));
+            vms().filter(this::hasNoOtherOwner).findFirst().ifPresent(this::addPossibleOwners);
         }
+    }
+
+    private boolean hasNoOtherOwner(Vm vm) {
+        return vm.isClustered()
+                && isActive(vm.owner())
+                && hosts.size() > 1
+                && hosts.stream()
+                        .noneMatch(host -> !host.id().equals(vm.owner())
+                                && vm.spec().policy().allowsOwner(host.id()));
+    }
+
+    /// The settings of the whole VM would open at its memory.
+    private void addPossibleOwners(Vm vm) {
+        ClusterId cluster = state.clusterOf(vm.owner()).id();
+        add(
+                "Change the possible owners of " + vm.id().title() + "…",
+                "",
+                List.of(new Action.Wizard(
+                        "Role settings…",
+                        "Set-ClusterOwnerNode",
+                        now -> VmSettingsWizard.ofRole(now, cluster, vm.id()),
+                        "")));
     }
 
     private void addReplication() {

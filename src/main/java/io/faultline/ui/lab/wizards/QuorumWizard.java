@@ -57,7 +57,9 @@ public final class QuorumWizard {
                 .withDefault(cluster.quorum().diskOnly())
                 .help("Not recommended: the disk becomes a single point of failure.");
         share = shownFor(Witness.Kind.FILE_SHARE, FormFields.text("share", "File share path"))
-                .withDefault(currentName(Witness.Kind.FILE_SHARE).orElse(""))
+                .withDefault(currentName(Witness.Kind.FILE_SHARE)
+                        .or(this::onlyWitnessShare)
+                        .orElse(""))
                 .help(existingShares())
                 .validate(
                         path -> isCurrent(Witness.Kind.FILE_SHARE, path)
@@ -174,6 +176,11 @@ public final class QuorumWizard {
         return Stream.concat(currentName(Witness.Kind.DISK).stream(), eligible)
                 .distinct()
                 .toList();
+    }
+
+    private Optional<String> onlyWitnessShare() {
+        var shares = state.directory().witnessShares();
+        return shares.stream().findFirst().filter(_ -> shares.size() == 1);
     }
 
     /// Stands in for the Browse button of Windows.
