@@ -39,6 +39,7 @@
     <json-schema.version>3.0.9</json-schema.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <poi.version>6.0.1</poi.version>
     <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <sanitizer.version>20261230.1</sanitizer.version>
     <shedlock.version>7.12.0</shedlock.version>
@@ -240,6 +241,23 @@
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>
       <version>${fastexcel.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Only for Word files. It is loaded when the first one is written. -->
+      <groupId>org.apache.poi</groupId>
+      <artifactId>poi-ooxml</artifactId>
+      <version>${poi.version}</version>
+      <exclusions>
+        <!-- For Visio shapes and Excel formulas -->
+        <exclusion>
+          <groupId>com.github.virtuald</groupId>
+          <artifactId>curvesapi</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-math3</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.github.albfernandez</groupId>

@@ -62,8 +62,9 @@ class WorkGateArchitectureTest {
         assertThat(filesWith(ENGINES))
                 .as("Call it in a slot of the WorkGate, and then list the class here")
                 .containsExactlyInAnyOrder(
-                        // It runs the design rules once, while a page is built.
+                        // These run the design rules a few times, while a page is built.
                         "DesignCalculator",
+                        "TodayAssessment",
                         "InventoryUploadPane",
                         "ProcessLinter",
                         "RecordedExercises",

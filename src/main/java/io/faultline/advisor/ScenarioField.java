@@ -12,11 +12,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/// One key under `have:` in a scenario. The file reader, the file writer and the form are all driven by this table.
-///
-/// A new field also needs an entry in `scenario.schema.json`, and a design must either simulate it or say why it
-/// does not; tests check both.
+/// One key under `have:` in a scenario. The file reader and writer, the form, the schema and the reference page all
+/// come from this table.
 public final class ScenarioField<T> {
 
     /// A section of the form.
@@ -66,18 +65,35 @@ public final class ScenarioField<T> {
             "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
     public static final ScenarioField<Integer> HOST_CORES = field(
             "hostCores", Group.HOSTS, "Cores per host", FieldType.count(1, 2_048, "core"), "16, 24, 32, 48, 64, 128");
-    public static final ScenarioField<Integer> HOST_SOCKETS =
-            field("hostSockets", Group.HOSTS, "Sockets per host", FieldType.count(1, 8, "socket"), "1, 2, 4");
+    public static final ScenarioField<Integer> HOST_SOCKETS = field(
+                    "hostSockets", Group.HOSTS, "Sockets per host", FieldType.count(1, 8, "socket"), "1, 2, 4")
+            .calculatedOnly();
     public static final ScenarioField<Long> HOST_MEMORY_RESERVE = field(
-            "hostMemoryReserve", Group.HOSTS, "Memory reserved per host", FieldType.size(0, 1L << 40), "8 GB, 32 GB");
-    public static final ScenarioField<Integer> HOST_CORE_RESERVE =
-            field("hostCoreReserve", Group.HOSTS, "Cores reserved per host", FieldType.count(0, 64, "core"), "0, 2, 4");
+                    "hostMemoryReserve",
+                    Group.HOSTS,
+                    "Memory reserved per host",
+                    FieldType.size(0, 1L << 40),
+                    "8 GB, 32 GB")
+            .defaultsTo(ProductLimit.HOST_MEMORY_RESERVE)
+            .optional()
+            .calculatedOnly();
+    public static final ScenarioField<Integer> HOST_CORE_RESERVE = field(
+                    "hostCoreReserve",
+                    Group.HOSTS,
+                    "Cores reserved per host",
+                    FieldType.count(0, 64, "core"),
+                    "0, 2, 4")
+            .defaultsTo("0")
+            .optional()
+            .calculatedOnly();
     public static final ScenarioField<List<ProcessorName>> PROCESSORS =
             field("processors", Group.HOSTS, "Processors", FieldType.PROCESSOR_LIST);
-    public static final ScenarioField<ProcessorName> NEW_HOSTS =
-            field("newHosts", Group.HOSTS, "Processor of planned replacement hosts", FieldType.PROCESSOR);
-    public static final ScenarioField<Boolean> SPARE_MEMORY_FOR_ONE_HOST =
-            field("spareMemoryForOneHost", Group.HOSTS, "Spare memory for one failed host (N+1)", FieldType.YES_NO);
+    public static final ScenarioField<ProcessorName> NEW_HOSTS = field(
+                    "newHosts", Group.HOSTS, "Processor of planned replacement hosts", FieldType.PROCESSOR)
+            .optional();
+    public static final ScenarioField<Boolean> SPARE_MEMORY_FOR_ONE_HOST = field(
+                    "spareMemoryForOneHost", Group.HOSTS, "Spare memory for one failed host (N+1)", FieldType.YES_NO)
+            .optional();
     public static final ScenarioField<Boolean> DOMAIN =
             field("domain", Group.HOSTS, "Hosts are joined to a domain", FieldType.YES_NO);
 
@@ -88,17 +104,19 @@ public final class ScenarioField<T> {
             FieldType.count(1, 50_000, "VM", "server"),
             "10, 25, 50, 100, 250, 500, 1000");
     public static final ScenarioField<Integer> VCPUS = field(
-            "vcpus",
-            Group.VMS,
-            "Total vCPUs of all VMs",
-            FieldType.count(1, MOST_VCPUS, "vCPU", "core"),
-            "50, 100, 200, 500, 1000");
+                    "vcpus",
+                    Group.VMS,
+                    "Total vCPUs of all VMs",
+                    FieldType.count(1, MOST_VCPUS, "vCPU", "core"),
+                    "50, 100, 200, 500, 1000")
+            .calculatedOnly();
     public static final ScenarioField<Integer> PEAK_CPU_CORES = field(
-            "peakCpuCores",
-            Group.VMS,
-            "Physical cores busy at peak, all hosts",
-            FieldType.count(0, MOST_VCPUS, "core"),
-            "8, 16, 32, 64, 128");
+                    "peakCpuCores",
+                    Group.VMS,
+                    "Physical cores busy at peak, all hosts",
+                    FieldType.count(0, MOST_VCPUS, "core"),
+                    "8, 16, 32, 64, 128")
+            .calculatedOnly();
     public static final ScenarioField<Long> VM_MEMORY = field(
             "vmMemory",
             Group.VMS,
@@ -130,24 +148,38 @@ public final class ScenarioField<T> {
             FieldType.WRITE_RATE,
             "1 MB/s, 5 MB/s, 10 MB/s, 20 MB/s, 50 MB/s, 200 MB/s");
     public static final ScenarioField<Long> AVERAGE_WRITES = field(
-            "averageWrites",
-            Group.VMS,
-            "Average write rate of all VMs",
-            FieldType.WRITE_RATE,
-            "50 GB/day, 200 GB/day, 500 GB/day, 1 TB/day, 5 TB/day");
+                    "averageWrites",
+                    Group.VMS,
+                    "Average write rate of all VMs",
+                    FieldType.WRITE_RATE,
+                    "50 GB/day, 200 GB/day, 500 GB/day, 1 TB/day, 5 TB/day")
+            .defaultsTo("`writes`");
     public static final ScenarioField<Duration> PEAK_DURATION = field(
-            "peakDuration",
-            Group.VMS,
-            "Duration of the write peak",
-            FieldType.duration(
-                    Duration.ofDays(1), "A rate that lasts longer is the average. Enter it as averageWrites."),
-            "5 min, 15 min, 30 min, 1 h, 2 h, 4 h");
+                    "peakDuration",
+                    Group.VMS,
+                    "Duration of the write peak",
+                    FieldType.duration(
+                            Duration.ofDays(1),
+                            "A rate that lasts longer is the average. Enter it as the average write rate."),
+                    "5 min, 15 min, 30 min, 1 h, 2 h, 4 h")
+            .defaultsTo("The longest tolerable peak becomes a condition");
     public static final ScenarioField<Integer> GROWTH_PERCENT = field(
-            "growthPercent", Group.VMS, "Expected growth", FieldType.percent(0, 1_000), "0%, 10%, 20%, 50%, 100%");
-    public static final ScenarioField<Integer> GROWTH_YEARS =
-            field("growthYears", Group.VMS, "Years of growth at that rate", FieldType.count(1, 10, "year"), "1, 3, 5");
-    public static final ScenarioField<Duration> GUEST_BOOT =
-            field("guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "20 s, 30 s, 45 s, 1 min, 2 min");
+                    "growthPercent",
+                    Group.VMS,
+                    "Expected growth",
+                    FieldType.percent(0, 1_000),
+                    "0%, 10%, 20%, 50%, 100%")
+            .defaultsTo("0")
+            .optional()
+            .calculatedOnly();
+    public static final ScenarioField<Integer> GROWTH_YEARS = field(
+                    "growthYears", Group.VMS, "Years of growth at that rate", FieldType.count(1, 10, "year"), "1, 3, 5")
+            .defaultsTo("1")
+            .optional()
+            .calculatedOnly();
+    public static final ScenarioField<Duration> GUEST_BOOT = field(
+                    "guestBoot", Group.VMS, "VM boot time", FieldType.DURATION, "20 s, 30 s, 45 s, 1 min, 2 min")
+            .defaultsTo(ProductLimit.GUEST_BOOT);
     public static final ScenarioField<Boolean> MACHINES_APART =
             field("machinesApart", Group.VMS, "Some VMs need anti-affinity", FieldType.YES_NO);
     public static final ScenarioField<Boolean> GUEST_CLUSTERS =
@@ -168,19 +200,25 @@ public final class ScenarioField<T> {
             FieldType.size(LARGEST_HOST),
             "128 GB, 256 GB, 384 GB, 512 GB, 768 GB, 1 TB, 2 TB");
     public static final ScenarioField<Integer> SECOND_SITE_HOST_CORES = field(
-            "secondSiteHostCores",
-            Group.SECOND_SITE,
-            "Cores per host at the second site",
-            FieldType.count(1, 2_048, "core"),
-            "16, 24, 32, 48, 64, 128");
+                    "secondSiteHostCores",
+                    Group.SECOND_SITE,
+                    "Cores per host at the second site",
+                    FieldType.count(1, 2_048, "core"),
+                    "16, 24, 32, 48, 64, 128")
+            .calculatedOnly();
     public static final ScenarioField<Long> SECOND_SITE_STORAGE = field(
-            "secondSiteStorage",
-            Group.SECOND_SITE,
-            "Usable storage at the second site",
-            FieldType.storage(LARGEST_TOTAL),
-            "5 TB, 10 TB, 20 TB, 50 TB, 100 TB");
+                    "secondSiteStorage",
+                    Group.SECOND_SITE,
+                    "Usable storage at the second site",
+                    FieldType.storage(LARGEST_TOTAL),
+                    "5 TB, 10 TB, 20 TB, 50 TB, 100 TB")
+            .calculatedOnly();
     public static final ScenarioField<Boolean> SECOND_SITE_CAPACITY = field(
-            "secondSiteCapacity", Group.SECOND_SITE, "The second site can run all protected VMs", FieldType.YES_NO);
+                    "secondSiteCapacity",
+                    Group.SECOND_SITE,
+                    "The second site can run all protected VMs",
+                    FieldType.YES_NO)
+            .optional();
     public static final ScenarioField<WindowsVersion> SECOND_SITE_WINDOWS = field(
             "secondSiteWindows", Group.SECOND_SITE, "Windows Server version at the second site", FieldType.WINDOWS);
     public static final ScenarioField<Long> BETWEEN_SITES = field(
@@ -202,11 +240,12 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> AZURE =
             field("azure", Group.SECOND_SITE, "Azure is permitted", FieldType.YES_NO);
     public static final ScenarioField<Long> TO_AZURE = field(
-            "toAzure",
-            Group.SECOND_SITE,
-            "Upload bandwidth to Azure",
-            FieldType.BANDWIDTH,
-            "20 Mbit/s, 50 Mbit/s, 100 Mbit/s, 500 Mbit/s, 1 Gbit/s");
+                    "toAzure",
+                    Group.SECOND_SITE,
+                    "Upload bandwidth to Azure",
+                    FieldType.BANDWIDTH,
+                    "20 Mbit/s, 50 Mbit/s, 100 Mbit/s, 500 Mbit/s, 1 Gbit/s")
+            .defaultsTo("`betweenSites`");
 
     public static final ScenarioField<Boolean> SHARED_STORAGE =
             field("sharedStorage", Group.STORAGE, "Shared storage (SAN or SMB 3)", FieldType.YES_NO);
@@ -227,8 +266,9 @@ public final class ScenarioField<T> {
             field("localDrives", Group.STORAGE, "Local drives in every host", FieldType.YES_NO);
 
     /// Precedes the drive sizes, because it determines how they are read.
-    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES =
-            field("decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> DECIMAL_DRIVE_SIZES = field(
+                    "decimalDriveSizes", Group.POOL, "Drive sizes are decimal, as on data sheets", FieldType.YES_NO)
+            .defaultsTo("yes");
 
     public static final ScenarioField<Integer> CAPACITY_DRIVES = field(
             "capacityDrives",
@@ -248,16 +288,20 @@ public final class ScenarioField<T> {
             "cacheDrives", Group.POOL, "Cache drives per host", FieldType.count(0, 100, "drive", "disk"), "0, 2, 4, 6");
     public static final ScenarioField<Long> CACHE_DRIVE_SIZE = field(
             "cacheDriveSize", Group.POOL, "Cache drive size", FieldType.storage(LARGEST_TOTAL), "1 TB, 2 TB, 4 TB");
-    public static final ScenarioField<Resiliency> RESILIENCY =
-            field("resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class));
-    public static final ScenarioField<Integer> MIRROR_PERCENT =
-            field("mirrorPercent", Group.POOL, "Mirror share with parity", FieldType.percent(1, 99), "10%, 20%, 30%");
+    public static final ScenarioField<Resiliency> RESILIENCY = field(
+                    "resiliency", Group.POOL, "Volume resiliency", FieldType.oneOf(Resiliency.class))
+            .defaultsTo("As `New-Volume`")
+            .optional();
+    public static final ScenarioField<Integer> MIRROR_PERCENT = field(
+                    "mirrorPercent", Group.POOL, "Mirror share with parity", FieldType.percent(1, 99), "10%, 20%, 30%")
+            .defaultsTo("20%");
     public static final ScenarioField<Long> USABLE_CAPACITY = field(
-            "usableCapacity",
-            Group.POOL,
-            "Required usable capacity",
-            FieldType.storage(LARGEST_TOTAL),
-            "5 TB, 10 TB, 20 TB, 50 TB, 100 TB, 200 TB");
+                    "usableCapacity",
+                    Group.POOL,
+                    "Required usable capacity",
+                    FieldType.storage(LARGEST_TOTAL),
+                    "5 TB, 10 TB, 20 TB, 50 TB, 100 TB, 200 TB")
+            .optional();
 
     public static final ScenarioField<Boolean> ONE_CLUSTER =
             field("oneCluster", Group.CLUSTER, "Hosts are nodes of one failover cluster", FieldType.YES_NO);
@@ -272,23 +316,27 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> STANDBY_HOST =
             field("standbyHost", Group.CLUSTER, "One host is kept free for failover", FieldType.YES_NO);
     public static final ScenarioField<Integer> CLUSTER_NETWORKS = field(
-            "clusterNetworks",
-            Group.CLUSTER,
-            "Cluster networks for heartbeats",
-            FieldType.count(1, 100, "network"),
-            "1, 2, 3, 4");
+                    "clusterNetworks",
+                    Group.CLUSTER,
+                    "Cluster networks for heartbeats",
+                    FieldType.count(1, 100, "network"),
+                    "1, 2, 3, 4")
+            .defaultsTo("2");
     public static final ScenarioField<Integer> CONCURRENT_VM_STARTS = field(
-            "concurrentVmStarts",
-            Group.CLUSTER,
-            "Concurrent VM starts per host",
-            FieldType.count(1, 1_024, "VM"),
-            "4, 8, 16, 32, 64");
+                    "concurrentVmStarts",
+                    Group.CLUSTER,
+                    "Concurrent VM starts per host",
+                    FieldType.count(1, 1_024, "VM"),
+                    "4, 8, 16, 32, 64")
+            .defaultsTo(ProductLimit.CONCURRENT_VM_STARTS)
+            .calculatedOnly();
     public static final ScenarioField<Duration> RESILIENCY_PERIOD = field(
-            "resiliencyPeriod",
-            Group.CLUSTER,
-            "ResiliencyDefaultPeriod",
-            FieldType.duration(Duration.ofDays(1), "Use seconds, such as 240s."),
-            "0 s, 10 s, 30 s, 1 min, 4 min");
+                    "resiliencyPeriod",
+                    Group.CLUSTER,
+                    "ResiliencyDefaultPeriod",
+                    FieldType.duration(Duration.ofDays(1), "Use seconds, such as 240s."),
+                    "0 s, 10 s, 30 s, 1 min, 4 min")
+            .defaultsTo("As in Windows Server");
 
     public static final ScenarioField<Long> STORAGE_NETWORK = field(
             "storageNetwork",
@@ -296,8 +344,9 @@ public final class ScenarioField<T> {
             "Network speed between hosts",
             FieldType.BANDWIDTH,
             "1 Gbit/s, 10 Gbit/s, 25 Gbit/s, 100 Gbit/s");
-    public static final ScenarioField<Boolean> COMPATIBILITY_MODE =
-            field("compatibilityMode", Group.MIGRATION, "Processor compatibility mode", FieldType.YES_NO);
+    public static final ScenarioField<Boolean> COMPATIBILITY_MODE = field(
+                    "compatibilityMode", Group.MIGRATION, "Processor compatibility mode", FieldType.YES_NO)
+            .optional();
     public static final ScenarioField<MigrationAuthentication> AUTHENTICATION = field(
             "authentication",
             Group.MIGRATION,
@@ -313,11 +362,14 @@ public final class ScenarioField<T> {
     public static final ScenarioField<Boolean> OWN_MIGRATION_NETWORK =
             field("ownMigrationNetwork", Group.MIGRATION, "Dedicated live migration network", FieldType.YES_NO);
     public static final ScenarioField<Duration> DRAIN_WINDOW = field(
-            "drainWindow",
-            Group.MIGRATION,
-            "Time allowed to drain one host",
-            FieldType.DURATION,
-            "15 min, 30 min, 1 h, 2 h, 4 h");
+                    "drainWindow",
+                    Group.MIGRATION,
+                    "Time allowed to drain one host",
+                    FieldType.DURATION,
+                    "15 min, 30 min, 1 h, 2 h, 4 h")
+            .defaultsTo(ProductLimit.DRAIN_WINDOW)
+            .optional()
+            .calculatedOnly();
     public static final ScenarioField<Long> MEMORY_WRITES = field(
             "memoryWrites",
             Group.MIGRATION,
@@ -326,44 +378,59 @@ public final class ScenarioField<T> {
             "10 MB/s, 50 MB/s, 200 MB/s, 500 MB/s, 1000 MB/s");
 
     public static final ScenarioField<Duration> DECISION = field(
-            "decision",
-            Group.RECOVERY,
-            "Time to detect and decide on a manual failover",
-            FieldType.DURATION,
-            "5 min, 10 min, 15 min, 30 min, 1 h");
+                    "decision",
+                    Group.RECOVERY,
+                    "Time to detect and decide on a manual failover",
+                    FieldType.DURATION,
+                    "5 min, 10 min, 15 min, 30 min, 1 h")
+            .defaultsTo(ProductLimit.FAILOVER_DECISION);
     public static final ScenarioField<Duration> FAILOVER_TIME = field(
-            "failoverTime",
-            Group.RECOVERY,
-            "Time to fail over replicas",
-            FieldType.DURATION,
-            "30 s, 1 min, 5 min, 15 min");
+                    "failoverTime",
+                    Group.RECOVERY,
+                    "Time to fail over replicas",
+                    FieldType.DURATION,
+                    "30 s, 1 min, 5 min, 15 min")
+            .defaultsTo(ProductLimit.REPLICA_FAILOVER);
     public static final ScenarioField<Duration> REPLICATION_FREQUENCY = field(
-            "replicationFrequency",
-            Group.RECOVERY,
-            "Replication frequency",
-            FieldType.oneOf(ReplicationSettings.INTERVALS));
+                    "replicationFrequency",
+                    Group.RECOVERY,
+                    "Replication frequency",
+                    FieldType.oneOf(ReplicationSettings.INTERVALS))
+            .defaultsTo(ProductLimit.REPLICA_DEFAULT_FREQUENCY);
     public static final ScenarioField<Integer> RECOVERY_POINTS = field(
-            "recoveryPoints",
-            Group.RECOVERY,
-            "Hourly recovery points to keep",
-            FieldType.count(0, 1_000, "point"),
-            "0, 4, 8, 12, 24");
+                    "recoveryPoints",
+                    Group.RECOVERY,
+                    "Hourly recovery points to keep",
+                    FieldType.count(0, 1_000, "point"),
+                    "0, 4, 8, 12, 24")
+            .defaultsTo("0")
+            .optional();
     public static final ScenarioField<Duration> INITIAL_REPLICATION_WINDOW = field(
-            "initialReplicationWindow",
-            Group.RECOVERY,
-            "Time allowed for initial replication",
-            FieldType.DURATION,
-            "12 h, 1 d, 3 d, 7 d, 14 d");
+                    "initialReplicationWindow",
+                    Group.RECOVERY,
+                    "Time allowed for initial replication",
+                    FieldType.DURATION,
+                    "12 h, 1 d, 3 d, 7 d, 14 d")
+            .defaultsTo(ProductLimit.INITIAL_REPLICATION_WINDOW)
+            .optional()
+            .calculatedOnly();
     public static final ScenarioField<Duration> SITE_LINK_INTERVAL = field(
-            "siteLinkInterval",
-            Group.RECOVERY,
-            "Active Directory site link interval",
-            FieldType.DURATION,
-            "15 min, 30 min, 1 h, 3 h");
-    public static final ScenarioField<Boolean> SITE_LINK_NOTIFICATION =
-            field("siteLinkNotification", Group.RECOVERY, "Change notification on the site link", FieldType.YES_NO);
+                    "siteLinkInterval",
+                    Group.RECOVERY,
+                    "Active Directory site link interval",
+                    FieldType.DURATION,
+                    "15 min, 30 min, 1 h, 3 h")
+            .defaultsTo(ProductLimit.SITE_LINK_DEFAULT_INTERVAL)
+            .calculatedOnly();
+    public static final ScenarioField<Boolean> SITE_LINK_NOTIFICATION = field(
+                    "siteLinkNotification", Group.RECOVERY, "Change notification on the site link", FieldType.YES_NO)
+            .calculatedOnly();
     public static final ScenarioField<Boolean> REPLICAS_SEEDED = field(
-            "replicasSeeded", Group.RECOVERY, "Initial replication is done or seeded from media", FieldType.YES_NO);
+                    "replicasSeeded",
+                    Group.RECOVERY,
+                    "Initial replication is done or seeded from media",
+                    FieldType.YES_NO)
+            .calculatedOnly();
     public static final ScenarioField<Duration> BACKUP_INTERVAL = field(
             "backupInterval",
             Group.RECOVERY,
@@ -371,17 +438,20 @@ public final class ScenarioField<T> {
             FieldType.DURATION,
             "1 h, 4 h, 12 h, 24 h");
     public static final ScenarioField<Long> BACKUP_LINK = field(
-            "backupLink",
-            Group.RECOVERY,
-            "Link to the off-site backup",
-            FieldType.BANDWIDTH,
-            "100 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s");
+                    "backupLink",
+                    Group.RECOVERY,
+                    "Link to the off-site backup",
+                    FieldType.BANDWIDTH,
+                    "100 Mbit/s, 500 Mbit/s, 1 Gbit/s, 10 Gbit/s")
+            .defaultsTo("The WAN link")
+            .calculatedOnly();
     public static final ScenarioField<Long> RESTORE_RATE = field(
-            "restoreRate",
-            Group.RECOVERY,
-            "Restore rate",
-            FieldType.WRITE_RATE,
-            "100 MB/s, 500 GB/h, 1 TB/h, 2 TB/h, 5 TB/h");
+                    "restoreRate",
+                    Group.RECOVERY,
+                    "Restore rate",
+                    FieldType.WRITE_RATE,
+                    "100 MB/s, 500 GB/h, 1 TB/h, 2 TB/h, 5 TB/h")
+            .calculatedOnly();
     public static final ScenarioField<Duration> RESTORE_TIME = field(
             "restoreTime",
             Group.RECOVERY,
@@ -399,6 +469,11 @@ public final class ScenarioField<T> {
     private final String label;
     private final FieldType<T> type;
     private final List<String> suggestions;
+
+    // Set only by the declarations above.
+    private Function<ProductLimits, String> defaultText = _ -> "";
+    private boolean optional;
+    private boolean calculatedOnly;
 
     private ScenarioField(String key, Group group, String label, FieldType<T> type, List<String> suggestions) {
         this.index = ALL.size();
@@ -419,6 +494,41 @@ public final class ScenarioField<T> {
         ScenarioField<T> field = new ScenarioField<>(key, group, label, type, values);
         ALL.add(field);
         return field;
+    }
+
+    private ScenarioField<T> defaultsTo(ProductLimit<T> limit) {
+        defaultText = limits -> type.formatter().apply(limits.get(limit));
+        return this;
+    }
+
+    private ScenarioField<T> defaultsTo(String text) {
+        defaultText = _ -> text;
+        return this;
+    }
+
+    private ScenarioField<T> optional() {
+        optional = true;
+        return this;
+    }
+
+    private ScenarioField<T> calculatedOnly() {
+        calculatedOnly = true;
+        return this;
+    }
+
+    /// Returns what applies without a value, as Markdown; empty if there is no default.
+    public String describeDefault(ProductLimits limits) {
+        return defaultText.apply(limits);
+    }
+
+    /// Returns whether it is never asked for, because it has a default or only stands in for figures.
+    public boolean isOptional() {
+        return optional;
+    }
+
+    /// Returns whether it is checked by calculation, and never simulated.
+    public boolean isCalculatedOnly() {
+        return calculatedOnly;
     }
 
     /// Returns every field, in the order of the form.

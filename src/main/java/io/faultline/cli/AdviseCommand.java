@@ -3,7 +3,9 @@ package io.faultline.cli;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.format.PriceFile;
 import io.faultline.advisor.format.ScenarioReader;
+import io.faultline.cli.output.OutputFile;
 import io.faultline.cli.rules.RuleOptions;
 import io.faultline.cli.rules.UntestedRules;
 import io.faultline.cli.verdict.VerdictExit;
@@ -11,24 +13,29 @@ import io.faultline.planning.environment.EnvironmentOptions;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.BillOfMaterialsJson;
+import io.faultline.planning.report.BillOfMaterialsWorkbook;
 import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.DecisionReport;
+import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.report.ReportMarkdown;
 import io.faultline.planning.report.ReportText;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.report.json.ProofJson;
+import io.faultline.planning.report.word.ReportWord;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.Proof;
+import io.faultline.planning.status.TodayColumn;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
 import io.faultline.source.Yaml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -44,7 +51,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Assesses a scenario, optionally for the hosts and VMs of an inventory, and prints the advice.
 @Command(
         name = "advise",
-        description = "Evaluate a scenario and print the recommendation as JSON, a summary, text or Markdown.",
+        description = "Evaluate a scenario and print the recommendation as JSON, a summary, text, Markdown or Word.",
         mixinStandardHelpOptions = true)
 final class AdviseCommand implements Callable<Integer> {
 
@@ -52,7 +59,8 @@ final class AdviseCommand implements Callable<Integer> {
         JSON,
         SUMMARY,
         TEXT,
-        MARKDOWN
+        MARKDOWN,
+        DOCX
     }
 
     @Parameters(
@@ -75,8 +83,20 @@ final class AdviseCommand implements Callable<Integer> {
             description = "random seed for the simulated failures; default: ${DEFAULT-VALUE}")
     private long seed = Proof.SEED;
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "json, summary, text or markdown; default: json")
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "json, summary, text, markdown or docx; default: json")
     private String format = "json";
+
+    @Option(names = "--output", paramLabel = "FILE", description = "with --format docx: the Word file to write")
+    private @Nullable Path document;
+
+    @Option(
+            names = "--prices",
+            paramLabel = "FILE",
+            description = "a price file, whose prices and own lines are added to those of the scenario")
+    private @Nullable Path prices;
 
     @Option(
             names = "--as-printed",
@@ -120,7 +140,7 @@ final class AdviseCommand implements Callable<Integer> {
     private String secondSite = "";
 
     @Option(
-            names = BillOfMaterialsFile.OPTION,
+            names = "--bill-of-materials",
             paramLabel = "FILE",
             description = "also write the purchases of the recommended design to an xlsx file")
     private @Nullable Path billOfMaterials;
@@ -151,8 +171,9 @@ final class AdviseCommand implements Callable<Integer> {
                     .maybe("Add --inventory FILE."));
         }
         if (billOfMaterials != null) {
-            BillOfMaterialsFile.validate(billOfMaterials, inventory);
+            new OfficeFile("--bill-of-materials", "bill.xlsx").validate(billOfMaterials, inventory);
         }
+        validateDocument(output);
         Optional<RunbookFile> runbookFile = Optional.ofNullable(runbook).map(RunbookFile::new);
         runbookFile.ifPresent(target -> target.validate(
                 Stream.concat(Stream.concat(Stream.of(file), ruleOptions.policyFile().stream()), inventory.stream())
@@ -164,6 +185,9 @@ final class AdviseCommand implements Callable<Integer> {
         }
         String text = Answers.text(file);
         Scenario given = ScenarioReader.read(file.toString(), text);
+        if (prices != null) {
+            given = PriceFile.addTo(given, prices.toString(), Answers.text(prices));
+        }
         ScenarioReader.warnings(file.toString(), text).forEach(Answers::warn);
         Advisor advisor = ruleOptions.loadAdvisor();
         ProductLimits limits = advisor.library().limits();
@@ -202,7 +226,8 @@ final class AdviseCommand implements Callable<Integer> {
                         .toList())
                 : calculated;
         if (billOfMaterials != null) {
-            BillOfMaterialsFile.write(billOfMaterials, assessment.recommended());
+            OutputFile.write(
+                    billOfMaterials, BillOfMaterialsWorkbook.write(BillOfMaterials.of(assessment.recommended())));
         }
         runbookFile.ifPresent(target -> target.write(assessment, limits));
         var untested = UntestedRules.of(advisor);
@@ -219,9 +244,29 @@ final class AdviseCommand implements Callable<Integer> {
                 System.out.writeBytes(
                         untested.mark(ReportMarkdown.write(report(assessment, proofs, assessor, imported)))
                                 .getBytes(StandardCharsets.UTF_8));
+            case DOCX ->
+                OutputFile.write(
+                        Objects.requireNonNull(document),
+                        ReportWord.write(
+                                report(assessment, proofs, assessor, imported),
+                                untested.mark("").strip()));
         }
         System.out.flush();
         verdictCode = exit.report(assessment.recommended());
+    }
+
+    /// A document is never printed, because Windows PowerShell would re-encode it on the way to a file.
+    private void validateDocument(Format output) {
+        if ((output == Format.DOCX) != (document != null)) {
+            throw ProblemException.of(Problem.at("--format", 0, format, "--format docx and --output belong together.")
+                    .maybe(
+                            document == null
+                                    ? "Add --output decision.docx."
+                                    : "Add --format docx, or remove --output."));
+        }
+        if (document != null) {
+            new OfficeFile("--output", "decision.docx").validate(document, inventory);
+        }
     }
 
     private ObjectNode json(Assessment assessment, List<DesignProof> proofs, Assessor assessor) {
@@ -244,13 +289,17 @@ final class AdviseCommand implements Callable<Integer> {
     private Report report(
             Assessment assessment, List<DesignProof> proofs, Assessor assessor, Optional<InventoryAdvice> imported) {
         Optional<DesignProof> proof = proofs.stream().findFirst();
+        Optional<EnvironmentFindings> findings =
+                imported.map(advice -> advice.findings(assessment.recommended(), prove));
         Report report = DecisionReport.write(
                 assessment.scenario(),
                 assessment.allDesigns(),
                 0,
                 proof,
                 proof.map(finished -> thresholds(assessor, finished)).orElse(List.of()),
-                imported.map(advice -> advice.findings(assessment.recommended(), prove)),
+                findings,
+                imported.map(advice -> advice.today(findings.orElseThrow(), assessor))
+                        .orElseGet(() -> TodayColumn.of(assessment.scenario(), assessor)),
                 DecisionNotes.NONE,
                 seed);
         return asPrinted ? report.asPrinted() : report;

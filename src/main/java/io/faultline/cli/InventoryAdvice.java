@@ -4,7 +4,7 @@ import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Workload;
-import io.faultline.planning.assessment.current.CurrentCompliance;
+import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.assessment.current.SizingFigures;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentOptions;
@@ -15,12 +15,13 @@ import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.report.json.ComplianceJson;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.planning.simulation.sweep.FailureSweep;
+import io.faultline.planning.status.ClusterAssessment;
+import io.faultline.planning.status.TodayColumn;
 import io.faultline.source.Ambiguity;
 import io.faultline.source.Problem;
 import io.faultline.source.ProblemException;
@@ -36,7 +37,7 @@ record InventoryAdvice(
         Environment environment,
         List<SizingFigure> figures,
         AnalysisSubject current,
-        PolicyCompliance compliance,
+        CurrentCluster cluster,
         ProductLimits limits) {
 
     /// @param problem why the subject cannot be simulated; otherwise empty
@@ -63,12 +64,12 @@ record InventoryAdvice(
         environment.assumptions().forEach(assumption -> System.err.println("Assumption: " + assumption));
         AnalysisSubject current = AnalysisSubject.current(environment, advisor);
         var assessor = new Assessor(advisor);
-        PolicyCompliance compliance = CurrentCompliance.of(
+        var cluster = CurrentCluster.of(
                 environment,
                 clusters.volumeBytes(options.cluster().isEmpty() ? names.getFirst() : options.cluster()),
                 assessor);
         return new InventoryAdvice(
-                inventory, environment, SizingFigures.of(environment, assessor), current, compliance, limits);
+                inventory, environment, SizingFigures.of(environment, assessor), current, cluster, limits);
     }
 
     /// Without `match` a workload would have no VMs, and its requirements would go unchecked.
@@ -113,7 +114,11 @@ record InventoryAdvice(
                 simulate ? sweep(current).results() : List.of(),
                 design.failures(),
                 EnvironmentFindings.ONE_CLUSTER,
-                compliance);
+                cluster.compliance());
+    }
+
+    Optional<TodayColumn> today(EnvironmentFindings findings, Assessor rules) {
+        return TodayColumn.of(new ClusterAssessment(cluster, rules), findings.currentFailures());
     }
 
     /// Simulates the failure of each host, storage system and site of a design.
@@ -128,7 +133,7 @@ record InventoryAdvice(
         ObjectNode node = EnvironmentJson.of(environment, figures);
         Sweep today = sweeps.isEmpty() ? new Sweep(List.of(), "") : sweep(current);
         node.set("currentDesign", AssessmentJson.design(current.assessed().withSweep(today.results())));
-        ComplianceJson.addTo(node, compliance);
+        ComplianceJson.addTo(node, cluster.compliance());
         if (!sweeps.isEmpty()) {
             node.set("current", EnvironmentJson.of(today));
             ArrayNode array = node.putArray("designs");

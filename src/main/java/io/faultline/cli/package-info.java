@@ -46,7 +46,8 @@
             "planning.whatif",
             "planning.whatif :: *",
             "planning.report",
-            "planning.report :: json"
+            "planning.report :: json",
+            "planning.report :: word"
         })
 package io.faultline.cli;
 

@@ -98,7 +98,8 @@ class FurtherAnswersTest {
                 .anyMatch(text -> text.startsWith("Bank: "));
         assertThat(advice.option(HYPER_V_REPLICA).prerequisites())
                 .extracting(one -> one.line().text())
-                .contains("A WAN link for the peak write rate plus 30% headroom: 33 Mbit/s");
+                .contains(
+                        "A WAN link for the peak write rate plus 30% headroom: 33 Mbit/s (less if the peak is short)");
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.faultline.testing.GeneratedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,30 +25,6 @@ class ScenarioReferenceTest {
             | Duration | `12ms`, `45s`, `5m`, `8h`, `7d` |
             | Processor | A [processor name](blueprint-format.md#processor-names), also an [informal one](what-if.md#processors), or `{ maker: intel, generation: Ice Lake }` |
             """;
-
-    private static final Map<ScenarioField<?>, String> DEFAULTS = Map.ofEntries(
-            planningValue(ScenarioField.HOST_MEMORY_RESERVE, ProductLimit.HOST_MEMORY_RESERVE),
-            planningValue(ScenarioField.GUEST_BOOT, ProductLimit.GUEST_BOOT),
-            planningValue(ScenarioField.DECISION, ProductLimit.FAILOVER_DECISION),
-            planningValue(ScenarioField.FAILOVER_TIME, ProductLimit.REPLICA_FAILOVER),
-            planningValue(ScenarioField.CONCURRENT_VM_STARTS, ProductLimit.CONCURRENT_VM_STARTS),
-            planningValue(ScenarioField.SITE_LINK_INTERVAL, ProductLimit.SITE_LINK_DEFAULT_INTERVAL),
-            planningValue(ScenarioField.DRAIN_WINDOW, ProductLimit.DRAIN_WINDOW),
-            planningValue(ScenarioField.INITIAL_REPLICATION_WINDOW, ProductLimit.INITIAL_REPLICATION_WINDOW),
-            planningValue(ScenarioField.REPLICATION_FREQUENCY, ProductLimit.REPLICA_DEFAULT_FREQUENCY),
-            Map.entry(ScenarioField.HOST_CORE_RESERVE, "0"),
-            Map.entry(ScenarioField.GROWTH_PERCENT, "0"),
-            Map.entry(ScenarioField.GROWTH_YEARS, "1"),
-            Map.entry(ScenarioField.DECIMAL_DRIVE_SIZES, "yes"),
-            Map.entry(ScenarioField.MIRROR_PERCENT, "20%"),
-            Map.entry(ScenarioField.RECOVERY_POINTS, "0"),
-            Map.entry(ScenarioField.CLUSTER_NETWORKS, "2"),
-            Map.entry(ScenarioField.RESILIENCY_PERIOD, "As in Windows Server"),
-            Map.entry(ScenarioField.RESILIENCY, "As `New-Volume`"),
-            Map.entry(ScenarioField.TO_AZURE, "`betweenSites`"),
-            Map.entry(ScenarioField.BACKUP_LINK, "The WAN link"),
-            Map.entry(ScenarioField.PEAK_DURATION, "The longest tolerable peak becomes a condition"),
-            Map.entry(ScenarioField.AVERAGE_WRITES, "`writes`"));
 
     @Test
     void theCommittedTableMatchesTheFields() throws IOException {
@@ -73,7 +48,7 @@ class ScenarioReferenceTest {
 
     private static String row(ScenarioField<?> field) {
         return "| `" + field.key() + "` | " + field.label() + " | " + describe(field.type()) + " | "
-                + DEFAULTS.getOrDefault(field, "") + " |\n";
+                + field.describeDefault(ProductLimits.shipped()) + " |\n";
     }
 
     private static <T> String describe(FieldType<T> type) {
@@ -94,11 +69,5 @@ class ScenarioReferenceTest {
 
     private static String asCode(Stream<String> values) {
         return values.collect(joining("`, `", "`", "`"));
-    }
-
-    private static <T> Map.Entry<ScenarioField<?>, String> planningValue(
-            ScenarioField<T> field, ProductLimit<T> limit) {
-        T value = ProductLimits.shipped().get(limit);
-        return Map.entry(field, field.type().formatter().apply(value));
     }
 }

@@ -59,6 +59,10 @@ record SettingGenerator(Dice dice, Customer workload, Map<String, String> values
         if (dice.chance(RARE)) {
             values.put("prices.currency", "EUR");
             values.put("prices.items", "{ other: 1 }");
+            values.put(
+                    "prices.lines",
+                    "[{ name: Migration, quantity: 2, price: 900, monthly: no },"
+                            + " { name: Support, price: 50, monthly: yes }]");
             PRICES.forEach(key -> values.put("prices." + key, String.valueOf(dice.between(1, 9_000))));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.faultline.planning.report.WordContent;
 import io.faultline.rehearsal.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -87,6 +89,63 @@ class AdviseBillOfMaterialsTest {
     }
 
     @Test
+    void ownLinesFromTheScenarioAndFromAPriceFileCount() throws IOException {
+        String prices = "prices: {host: 9000, bootDrive: 0, datacenterCorePack: 0,"
+                + " lines: [{name: Migration, quantity: 5, price: 900}]}";
+        assertThat(bill(prices).at("/oneTime/total").asDouble()).isEqualTo(13_500);
+        assertThat(bill(prices.replace(", price: 900", "")).path("oneTime").has("total"))
+                .isFalse();
+
+        Path file = Files.writeString(
+                folder.resolve("p.yaml"),
+                "prices: {lines: [{name: Migration, quantity: 2, price: 1000},"
+                        + " {name: Support, price: 50, monthly: yes}]}");
+        JsonNode bill = new JsonMapper()
+                .readTree(advise(prices, "--prices", file.toString()).out())
+                .at("/designs/0/billOfMaterials");
+        assertThat(bill.at("/oneTime/total").asDouble()).isEqualTo(11_000);
+        assertThat(bill.at("/recurring/total").asDouble()).isEqualTo(50);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{name: A}, {name: A}",
+                "{name: ' '}",
+                "{name: A, quantity: 0}",
+                "{name: A, price: -1}",
+                "{price: 1}"
+            })
+    void anInvalidOwnLineIsRefusedWithItsPlace(String lines) throws IOException {
+        Ran ran = advise("prices: {lines: [" + lines + "]}");
+        assertThat(ran.code()).isEqualTo(2);
+        assertThat(ran.err()).contains("s.yaml:5");
+    }
+
+    @Test
+    void theWordFileHasTheBillAndNeedsItsName() throws IOException {
+        Path file = folder.resolve("decision.docx");
+        String prices = "prices: {lines: [{name: '<b>Migration</b> & more', quantity: 5, price: 900}]}";
+        assertThat(advise(prices, "--format", "docx").code()).isEqualTo(2);
+        assertThat(advise(prices, "--output", file.toString()).code()).isEqualTo(2);
+        assertThat(advise(
+                                prices,
+                                "--format",
+                                "docx",
+                                "--output",
+                                folder.resolve("s.yaml").toString())
+                        .code())
+                .isEqualTo(2);
+        assertThat(file).doesNotExist();
+
+        assertThat(advise(prices, "--format", "docx", "--output", file.toString()))
+                .returns(0, Ran::code)
+                .returns("", Ran::out);
+        assertThat(WordContent.read(Files.readAllBytes(file)).rows())
+                .contains(List.of("<b>Migration</b> & more", "–", "5", "900.00", "4,500.00"));
+    }
+
+    @Test
     void theWorkbookHasNumbersAndKeepsTheCurrencyAsText() throws IOException {
         Path file = folder.resolve("bill.xlsx");
 
@@ -108,7 +167,7 @@ class AdviseBillOfMaterialsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"s.yaml, is not an xlsx file", "none/b.xlsx, does not exist", "vms.xlsx, is part of the inventory"})
+    @CsvSource({"s.yaml, does not end in .xlsx", "none/b.xlsx, does not exist", "vms.xlsx, is part of the inventory"})
     void aWrongPathIsRefusedAndNoInputIsReplaced(String name, String reason) throws IOException {
         Path inventory = Files.writeString(folder.resolve("vms.xlsx"), "kept");
         Ran ran = advise(

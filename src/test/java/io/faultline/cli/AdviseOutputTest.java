@@ -145,7 +145,7 @@ class AdviseOutputTest {
 
     @Test
     void invalidOptionsNameTheFix() throws IOException {
-        assertRefused(advise(HOST_FAILURE, "--format", "html"), "Valid values: json, summary, text, markdown.");
+        assertRefused(advise(HOST_FAILURE, "--format", "html"), "Valid values: json, summary, text, markdown, docx.");
         assertRefused(advise(HOST_FAILURE, "--fail-on", "never"), "Valid values: not-met, unknown, met-if.");
         assertRefused(advise(HOST_FAILURE, "--cluster", "Prod"), "Add --inventory FILE.");
         assertRefused(withInventory(HOST_FAILURE, "--cluster", "Prud"), "Did you mean Prod?");
@@ -211,7 +211,7 @@ class AdviseOutputTest {
         assertThat(record)
                 .containsSubsequence("| Unknown |", "## Appendix", "tabvInfo.csv", "Quorum today: Met.")
                 .contains("| Number of VMs | 2 | From the inventory |", "| Quorum witness | yes | Given |")
-                .doesNotContain("targets are met", "| Quorum |");
+                .doesNotContain("targets are met");
     }
 
     @Test

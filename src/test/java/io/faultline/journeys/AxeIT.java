@@ -34,8 +34,11 @@ class AxeIT extends Journey {
             check(route);
         }
         var flow = new DesignFlowPage(page);
-        flow.button("Examples").click();
+        flow.button("File").click();
         flow.link("New scenario").waitFor();
+        check("the File menu");
+        flow.button("Examples").click();
+        flow.link("Unattended host failure").waitFor();
         check("the examples");
         flow.link("Unattended host failure").click();
         flow.assertStep("Options");

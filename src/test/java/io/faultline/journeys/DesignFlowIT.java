@@ -3,6 +3,8 @@ package io.faultline.journeys;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.workshop.link.ScenarioLink;
@@ -32,27 +34,34 @@ class DesignFlowIT extends Journey {
         assertThat(page.locator(".answer-card h2:visible")).hasText("Use Failover Clustering");
         PageLayout.checkAdvisor(page, "first-answer");
         keys.fill(flow.field("Host failure RTO"), "10");
-        keys.act(flow.button("Enter hosts and VMs"));
-        assertThat(flow.field("Hosts at the primary site")).isFocused();
+        keys.act(flow.button("Describe environment"));
         keys.fill(flow.field("Hosts at the primary site"), "3");
-        keys.act(flow.button("Yes").first());
+        keys.act(page.locator("#sharedStorage button").first());
+        assertThat(page.locator(".environment-panel .recommendation")).containsText("Cluster on shared storage");
+        picture("environment-panel");
+        assertEquals(List.of(), Axe.seriousInBothThemes(page, "environment"));
+        keys.act(flow.button("Close"));
         assertThat(page.locator(".flow:not(.outdated)")).containsText("Cluster on shared storage");
         keys.act(page.locator(".flow-footer .primary"));
         flow.assertStep("Options");
-        keys.act(flow.button("Storage"));
+        page.locator(".flow-footer vaadin-select-value-button").press("Enter");
+        page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName("Storage failure"))
+                .press("Enter");
         assertThat(page).hasURL(Pattern.compile("f=STORAGE"));
 
         page.goBack();
+        flow.button("Describe environment").click();
         flow.field("Number of VMs").fill("20");
+        flow.button("Close").click();
         flow.goTo("Options");
         flow.awaitSimulation();
         page.reload();
-        assertThat(flow.button("Storage")).hasAttribute("aria-pressed", "true");
+        assertThat(flow.button("Storage failure")).hasAttribute("aria-pressed", "true");
         flow.button("Share").click();
         var other = new DesignFlowPage(anotherVisitor());
         other.page().navigate(flow.field("Link to this scenario").inputValue());
         other.goTo("Requirements");
-        assertThat(other.field("Number of VMs")).hasValue("20");
+        assertThat(other.page().locator(".requirements-environment")).containsText("3 hosts, 20 VMs");
         assertThat(other.field("Host failure RTO")).hasValue("10");
     }
 
@@ -74,7 +83,7 @@ class DesignFlowIT extends Journey {
     }
 
     @Test
-    void threePricedCardsStandBelowAnOpenQuestionAndACheaperDesign() {
+    void threePricedDesignsFitWithAnOpenQuestionAndACheaperDesign() {
         var flow = new DesignFlowPage(page);
         open("/advisor?step=options&s=" + ScenarioLink.of(AnswerFixture.scenario("""
                 needs: { plannedHostMaintenance: yes, unplannedHostFailure: { rto: 10m },
@@ -88,14 +97,13 @@ class DesignFlowIT extends Journey {
         flow.field("Unit price: Azure Site Recovery").fill("23");
         flow.field("Unit price: Azure storage and compute").fill("2500");
         flow.button("Close").click();
-        assertThat(flow.button("Cost details")).isVisible();
-        assertThat(flow.button("Answer")).isVisible();
-        assertThat(page.locator(".option-card:visible")).hasCount(3);
+        assertThat(page.locator(".options-remarks")).containsText("Compared with");
+        assertThat(page.locator(".option-header")).hasCount(3);
         flow.awaitSimulation();
         checkLayout("normal mode", 1440, 900, "16px");
         checkLayout("normal mode", 1280, 720, "16px");
-        picture("options-three-cards");
-        assertEquals(List.of(), Axe.seriousInBothThemes(page, "three cards"));
+        picture("options-three-designs");
+        assertEquals(List.of(), Axe.seriousInBothThemes(page, "three designs"));
 
         flow.toggleProjectorMode();
         for (String step : List.of("Requirements", "Options")) {
@@ -104,9 +112,23 @@ class DesignFlowIT extends Journey {
             checkLayout(step, 1280, 720, "16px");
         }
 
-        page.getByText(Pattern.compile("^\\d+ other options?$")).press("Enter");
+        page.getByText(Pattern.compile("^Other options \\(")).press("Enter");
         flow.button("Assess: Cluster with Storage Replica").press("Enter");
         assertThat(flow.button("Select: Cluster with Storage Replica")).isFocused();
+    }
+
+    @Test
+    void todayAndThreeDesignsFitAProjectorAndBecomeAListOnAPhone() {
+        var flow = new DesignFlowPage(page);
+        open("/advisor?step=options&s=" + ScenarioLink.of(AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
+                have: { hosts: 4, hostMemory: 256GB, oneCluster: yes, sharedStorage: yes, witness: yes, vmCount: 52,
+                        vmMemory: 800GB, vmStorage: 8TB, writes: 10MB/s, secondSite: no, azure: yes }
+                target: { compare: [stretchCluster] }""")));
+        flow.awaitSimulation();
+        assertThat(page.locator(".option-header")).hasCount(4);
+        assertThat(page.locator(".is-pictured .is-today")).containsText("52 VMs stay off");
+        PageLayout.checkAdvisor(page, "options-with-today");
     }
 
     private void checkLayout(String where, int width, int height, String fontSize) {
@@ -124,16 +146,16 @@ class DesignFlowIT extends Journey {
                         "", "format: faultline/scenario/1\nneeds: { siteDisaster: yes }\nworkloads:\n", ""));
         open("/advisor?edit");
         flow.checkbox("Host failure").check();
-        flow.button("Examples").click();
+        flow.button("File").click();
         flow.link("New scenario").click();
         assertThat(flow.checkbox("Host failure")).not().isChecked();
 
-        flow.button("Examples").click();
+        flow.button("File").click();
         page.waitForFileChooser(() -> flow.button("Open scenario file").press("Enter"))
                 .setFiles(new FilePayload("site.yaml", "text/plain", yaml.getBytes(StandardCharsets.UTF_16)));
         assertThat(flow.checkbox("Site failure")).isChecked();
         page.reload();
-        flow.button("Examples").click();
+        flow.button("File").click();
         Path saved = page.waitForDownload(() -> flow.link("Save scenario file").click())
                 .path();
         assertEquals(Scenario.of("opened", yaml), Scenario.of("saved", Files.readString(saved)));

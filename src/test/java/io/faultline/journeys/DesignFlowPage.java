@@ -43,6 +43,7 @@ record DesignFlowPage(Page page) {
     }
 
     void openExample(String title) {
+        button("File").click();
         button("Examples").click();
         link(title).click();
         assertStep("Options");

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/// A card's what-if page in the browser's history, and its layout inside the Advisor.
+/// A design's what-if page in the browser's history, and its layout inside the Advisor.
 @NullMarked
 class DesignWhatIfIT extends Journey {
 
@@ -17,7 +17,7 @@ class DesignWhatIfIT extends Journey {
         var whatIf = new WhatIfScreen(page);
         Locator decision = page.locator("#decision input");
         open("/advisor?case=payroll");
-        whatIf.pressByKeyboard(flow.button("Until the VMs have booted (RTO)").first());
+        whatIf.pressByKeyboard(page.locator(".is-pictured button.cell-result").first());
         decision.fill("5");
         assertThat(page).hasURL(Pattern.compile("decision%3D5%26"));
 
@@ -32,9 +32,9 @@ class DesignWhatIfIT extends Journey {
 
         whatIf.pressByKeyboard(flow.button("Use in this design"));
         assertThat(page.locator(".applied-changes")).containsText("Decision: 5 min");
-        assertThat(page.locator(".option-card.selected")).containsText("about 7 min");
+        assertThat(page.locator(".is-pictured .selected")).containsText("about 7 min");
         page.reload();
-        assertThat(page.locator(".option-card.selected")).containsText("about 7 min");
+        assertThat(page.locator(".is-pictured .selected")).containsText("about 7 min");
 
         page.locator(".flow-menu").click();
         assertThat(flow.link("Workshops")).isVisible();

@@ -52,10 +52,10 @@ final class InterruptedWorkshop {
 
     /// Makes the last changes before the kill.
     void compare() {
-        flow.button("Host").click();
+        flow.button("Host failure").click();
         guest.button("Save position").click();
         guest.button("Show in Options").click();
-        assertThat(guest.button("Host")).hasAttribute("aria-pressed", "true");
+        assertThat(guest.button("Host failure")).hasAttribute("aria-pressed", "true");
     }
 
     void finish(FaultlineServer server, Progress progress) throws IOException {
@@ -64,7 +64,7 @@ final class InterruptedWorkshop {
         page.navigate(decision);
         guest.page().navigate(decision);
         guest.goTo("Options");
-        assertThat(guest.button("Host")).hasAttribute("aria-pressed", "true");
+        assertThat(guest.button("Host failure")).hasAttribute("aria-pressed", "true");
         recordAndPrint();
         Assertions.assertThat(progress.clicks() + mouse.acts())
                 .as("clicks from the home page to the PDF")

@@ -55,11 +55,7 @@ class PolicyIT extends Journey {
     @Test
     void theDesignsAreComparedByLimitAndARuleOpensInTheCatalog() {
         open("/advisor?step=options&s=" + ScenarioLink.of(CLUSTER.withPolicy(ExamplePolicies.ALL.getFirst())));
-        page.locator(".comparison-row:visible")
-                .filter(new Locator.FilterOptions().setHasText("Policy"))
-                .first()
-                .locator("button")
-                .click();
+        page.locator(".is-design[data-row=Policy] button").first().click();
         assertThat(page.locator(".compliance-cell").first()).containsText("Complies");
         check("policy-options");
 

@@ -71,8 +71,7 @@ final class WorkedWorkshop {
     }
 
     private void enterValues() {
-        flow.button("Edit values").click();
-        flow.button("All questions").click();
+        flow.button("Describe environment").click();
         find("Windows Server version").locator("vaadin-select:visible").first().click();
         page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName("2025"))
                 .click();
@@ -81,7 +80,7 @@ final class WorkedWorkshop {
         answer("Shared storage (SAN or SMB 3)", "Yes");
         answer("Quorum witness", "No");
         enter(find("Network speed between hosts"), "Network speed between hosts", "10 Gbit/s");
-        close("All questions");
+        close("Environment");
     }
 
     private void setRequirements() {
@@ -136,10 +135,10 @@ final class WorkedWorkshop {
         page.locator(".signed-part").waitFor(new Locator.WaitForOptions().setTimeout(DesignFlowPage.SIMULATION_MILLIS));
     }
 
-    /// Searches the dialog of all questions, and returns it.
+    /// Searches the form for the environment, and returns it.
     private Locator find(String question) {
-        enter(dialog("All questions"), "Find a question", question);
-        return dialog("All questions");
+        enter(dialog("Environment"), "Find a question", question);
+        return dialog("Environment");
     }
 
     private void answer(String question, String answer) {

@@ -14,9 +14,11 @@ import io.faultline.planning.report.BillOfMaterialsJson;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.diagram.FailedPart;
-import io.faultline.planning.result.diagram.FailureOutcome;
+import io.faultline.planning.result.diagram.UntargetedRecovery;
 import io.faultline.planning.result.failure.FailureImpact.StoppedVm;
+import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.DesignBlueprint;
 import io.faultline.planning.simulation.sweep.DesignSimulation;
@@ -91,9 +93,13 @@ public final class InProcessProduct implements Product {
                 .flatMap(impact -> impact.stopped().stream())
                 .filter(vm -> !vm.host().isEmpty())
                 .collect(Collectors.toMap(StoppedVm::name, StoppedVm::host));
-        return FailureOutcome.of(design, part)
-                .figures()
-                .flatMap(figures -> figures.downtime().time())
+        return part.need()
+                .flatMap(design::requirement)
+                .map(RequirementSummary::rto)
+                .orElseGet(() -> part.kind()
+                        .flatMap(design::impact)
+                        .flatMap(impact -> new UntargetedRecovery(design, impact).rto()))
+                .map(RecoveryFigure::value)
                 .filter(_ -> !hosts.isEmpty())
                 .map(rto -> new Failure(part.title(), (double) rto.toSeconds(), hosts));
     }

@@ -126,7 +126,7 @@ class AmbiguousFilesTest {
     void aPriceWithThreeDecimalsIsWrittenSoThatItCanBeRead() {
         Scenario scenario = Scenario.of("s.yaml", HEAD + "prices: { memoryPerGb: 0.125 }");
         var amounts = Map.of("memoryPerGb", new BigDecimal("4.125"));
-        Scenario priced = scenario.withPrices(new UnitPrices("", amounts, Map.of()));
+        Scenario priced = scenario.withPrices(new UnitPrices("", amounts, Map.of(), List.of()));
 
         assertThat(Scenario.of("s.yaml", ScenarioText.of(priced)).prices().find("memoryPerGb"))
                 .hasValueSatisfying(price -> assertThat(price).isEqualByComparingTo("4.125"));

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The bill of a design at the user's unit prices. Every amount comes from those prices.
 ///
@@ -37,7 +38,8 @@ public record BillOfMaterials(
         var priced = new BillOfMaterials(design, prices, items, reservation, notes, MONTH, List.of());
         // Any quantity of a free item costs nothing.
         List<BillLine> missing = items.stream()
-                .filter(line -> line.isMain() && priced.amount(line).isEmpty())
+                .filter(line ->
+                        line.isMain() && !line.disputed() && priced.amount(line).isEmpty())
                 .filter(line ->
                         priced.unitPrice(line).map(price -> price.signum() > 0).orElse(true))
                 .toList();
@@ -51,7 +53,8 @@ public record BillOfMaterials(
 
     /// Returns the bill of a design, with prices that were not part of its assessment.
     public static BillOfMaterials of(DesignResult design, UnitPrices prices) {
-        List<BillLine> items = design.bill().lines().stream()
+        List<BillLine> items = Stream.concat(
+                        design.bill().lines().stream(), prices.lines().stream().map(BillLine::of))
                 .sorted(Comparator.comparing(BillLine::recurring))
                 .toList();
         String reservation = (design.questions().isEmpty() ? "" : "The open questions may add purchases.")

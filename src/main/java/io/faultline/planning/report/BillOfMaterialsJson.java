@@ -92,7 +92,7 @@ public final class BillOfMaterialsJson {
             }
         }
         String design = root.path("design").asString("");
-        var prices = new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems);
+        var prices = new UnitPrices(root.path("currency").asString(""), ofKinds, ofItems, List.of());
         String reservation = root.path("reservation").asString("");
         List<String> notes =
                 root.path("notes").valueStream().map(JsonNode::asString).toList();

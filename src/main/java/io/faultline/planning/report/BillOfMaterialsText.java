@@ -2,6 +2,7 @@ package io.faultline.planning.report;
 
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.bill.BillLine;
+import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.units.Plural;
 import java.math.BigDecimal;
 import java.text.DecimalFormat;
@@ -89,7 +90,9 @@ public final class BillOfMaterialsText {
     private static String titles(String label, BillOfMaterials bill, Predicate<BillLine> selected) {
         String titles = bill.missing().stream()
                 .filter(selected)
-                .map(line -> line.kind().title())
+                .map(line -> line.kind() == PurchaseKind.OWN
+                        ? line.name()
+                        : line.kind().title())
                 .distinct()
                 .collect(Collectors.joining(", "));
         return titles.isEmpty() ? "" : label + ": " + titles + ". ";

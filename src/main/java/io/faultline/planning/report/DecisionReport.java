@@ -25,6 +25,7 @@ import io.faultline.planning.result.answer.RoughEstimates;
 import io.faultline.planning.result.answer.ScenarioAnswer;
 import io.faultline.planning.result.answer.TechnologyAnswer;
 import io.faultline.planning.result.bill.PurchaseNote;
+import io.faultline.planning.result.comparison.ComparisonColumn;
 import io.faultline.planning.result.verdict.DesignFinding;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
@@ -32,7 +33,6 @@ import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.DesignValueRow;
-import io.faultline.planning.simulation.Proof;
 import io.faultline.units.Units;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -82,11 +82,13 @@ public final class DecisionReport {
         this.values = DesignValueRow.of(design);
     }
 
-    /// Writes the record for a simulation with the default seed.
+    /// Writes the record.
     ///
     /// @param selected   index into `designs`
     /// @param proof      the simulation of the selected design; without it the verdicts are marked as calculated
     /// @param thresholds of the selected design
+    /// @param today      empty if no environment is described
+    /// @param seed       with which `proof` was simulated
     public static Report write(
             Scenario scenario,
             List<DesignResult> designs,
@@ -94,20 +96,7 @@ public final class DecisionReport {
             Optional<DesignProof> proof,
             List<Threshold> thresholds,
             Optional<EnvironmentFindings> findings,
-            DecisionNotes notes) {
-        return write(scenario, designs, selected, proof, thresholds, findings, notes, Proof.SEED);
-    }
-
-    /// Writes a record whose simulation used another seed than the default.
-    ///
-    /// @param seed with which `proof` was simulated
-    public static Report write(
-            Scenario scenario,
-            List<DesignResult> designs,
-            int selected,
-            Optional<DesignProof> proof,
-            List<Threshold> thresholds,
-            Optional<EnvironmentFindings> findings,
+            Optional<? extends ComparisonColumn> today,
             DecisionNotes notes,
             long seed) {
         List<DesignResult> options = new ArrayList<>(designs);
@@ -134,7 +123,7 @@ public final class DecisionReport {
                 screens.recordTitle(selected),
                 subject,
                 "",
-                new SummaryPages(reasons, risks, bill, findings, notes).write(subject + " · " + design.name()),
+                new SummaryPages(reasons, risks, bill, findings, today, notes).write(subject + " · " + design.name()),
                 new DecisionReport(scenario, reasons, false).appendix(evidence, notes),
                 new DecisionReport(scenario, reasons, true).appendix(evidence, notes),
                 findings.map(found -> VmTableBuilder.build(found, migration)),
@@ -222,7 +211,10 @@ public final class DecisionReport {
     private void requirements(Optional<DesignProof> proof, long seed) {
         out.section("Requirements and results");
         out.prose(proof.map(finished -> finished.problem().isEmpty()
-                        ? "The simulation is repeatable: the failures were drawn with the random seed " + seed + "."
+                        ? (out.isFull()
+                                ? "The simulation is repeatable: the failures were drawn with the random seed " + seed
+                                        + "."
+                                : "")
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
         RequirementRows.write(design, proof.isPresent(), _ -> false, this::recoveryPhases, out);
@@ -287,7 +279,12 @@ public final class DecisionReport {
                 design.checks(CheckOutcome.NOT_CHECKED).stream().map(this::cite).toList());
 
         out.subsection("Values not specified");
-        out.prose(out.isFull() ? String.join("; ", EvidenceText.missingValues(design)) : "");
+        out.prose(
+                out.isFull()
+                        ? EvidenceText.missingValues(design)
+                                .map(field -> field.label() + " (" + field.key() + ")")
+                                .collect(Collectors.joining("; "))
+                        : "");
         out.subsection("Assumed values");
         out.bullets(values.stream()
                 .filter(row -> row.origin() == Origin.ASSUMED)

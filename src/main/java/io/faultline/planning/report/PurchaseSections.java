@@ -110,7 +110,7 @@ record PurchaseSections(BillOfMaterials bill, SectionWriter out) {
         Set<List<String>> written = new HashSet<>();
         List<String> notes = new ArrayList<>();
         for (BillLine item : bill.items()) {
-            String note = item.note().isEmpty() ? "" : BillOfMaterialsText.note(bill, item);
+            String note = item.note().isEmpty() ? "" : BillOfMaterialsText.note(bill, item.withPriceHint(""));
             String unsaid = Stream.of(note.split("(?<=\\.) (?=[A-Z])", -1))
                     .filter(sentence -> written.add(List.of(item.title(), sentence)))
                     .collect(Collectors.joining(" "));

@@ -24,6 +24,8 @@ public record Report(
         List<ReportSection> fullDetails,
         Optional<VmTable> vmTable,
         Optional<BillOfMaterials> billOfMaterials) {
+    /// The risks, the basis and the approval.
+    private static final int CLOSING_SECTIONS = 3;
 
     public Report(
             String title,
@@ -45,6 +47,11 @@ public record Report(
     public List<ReportSection> allSections() {
         return Stream.concat(summary.stream(), (fullDetails.isEmpty() ? details : fullDetails).stream())
                 .toList();
+    }
+
+    /// Returns the last sections of the summary, which stay on one page so that the signatures never stand alone.
+    public List<ReportSection> closing() {
+        return summary.subList(Math.max(0, summary.size() - CLOSING_SECTIONS), summary.size());
     }
 
     /// Returns the record with only what is shown and printed.

@@ -70,7 +70,7 @@ public sealed interface ReportBlock {
         public static final List<String> FIELDS = List.of("Name", "Date", "Signature");
     }
 
-    /// Starts the next section on a new printed page. The text before and after it may take any number of pages.
+    /// Starts the next section on a new printed page. Only frozen records of 0.7.0 and earlier have it.
     record NewPage() implements ReportBlock {}
 
     /// Ends a printed page of the summary after this section. Only frozen records of earlier releases have it.

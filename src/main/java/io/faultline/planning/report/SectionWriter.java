@@ -80,14 +80,6 @@ final class SectionWriter {
         }
     }
 
-    /// Starts the next section on a new page.
-    void newPage() {
-        drafts.reversed().stream()
-                .filter(draft -> !draft.blocks().isEmpty())
-                .findFirst()
-                .ifPresent(last -> last.blocks().add(new ReportBlock.NewPage()));
-    }
-
     void table(List<String> columns, List<TableRow> rows) {
         if (!rows.isEmpty()) {
             add(new ReportBlock.Table(List.copyOf(columns), rows));

@@ -9,6 +9,7 @@ import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.WeakPoints;
+import io.faultline.planning.result.comparison.ComparisonColumn;
 import io.faultline.planning.result.diagram.DesignDiagram;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
@@ -19,13 +20,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the part of a record that is signed: the decision on its first page, and its terms on the second. It is never
-/// shortened: long objections or bills take more pages.
+/// Writes the part of a record that is signed: the decision, and then its terms. It is never shortened, and has no
+/// page break of its own, which could leave a page nearly blank.
 record SummaryPages(
         DecisionReasons reasons,
         WeakPoints.Ranking risks,
         BillOfMaterials bill,
         Optional<EnvironmentFindings> findings,
+        Optional<? extends ComparisonColumn> today,
         DecisionNotes notes) {
 
     /// Returns the sections.
@@ -37,10 +39,9 @@ record SummaryPages(
         var out = new SectionWriter();
         decision(design, conditions, out);
         out.section("Results");
-        new WorstCaseTable(design, conditions, out).write();
+        new ResultTable(design, bill.prices(), today).write(out);
         notes.rehearsals().forEach(rehearsal -> out.prose(rehearsal.outcome()));
         new ChoiceSections(reasons, bill.prices(), notes).write(out);
-        out.newPage();
 
         new PurchaseSections(bill, out).lines();
         out.section("Open questions");

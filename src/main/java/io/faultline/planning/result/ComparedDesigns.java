@@ -10,18 +10,18 @@ import java.util.stream.Stream;
 
 /// Decides which designs of an assessment are compared side by side. All lists hold indexes, in ascending order.
 ///
-/// The first design and the recommendation always have a card, and so has the [ConfirmedAlternative]. The remaining
-/// cards go to the selected design, then to the added ones from the latest, and then to those that meet everything.
+/// The first design and the recommendation always have a column, and so has the [ConfirmedAlternative]. The remaining
+/// columns go to the selected design, then to the added ones from the latest, and then to those that meet everything.
 /// An Unknown design gets none of them while an architecture that meets everything is only listed.
 ///
-/// @param cards at most three, always with the first and the selected design
+/// @param columns at most three, always with the first and the selected design
 /// @param lines the other designs, except the sizes that were not requested
 /// @param otherSizes the designs that differ from an earlier one only in size, except the selected one
-/// @param nextReplaced the card that gives way to an added design; empty while there is room
+/// @param nextReplaced the column that gives way to an added design; empty while there is room
 public record ComparedDesigns(
-        List<Integer> cards, List<Integer> lines, List<Integer> otherSizes, Optional<Integer> nextReplaced) {
+        List<Integer> columns, List<Integer> lines, List<Integer> otherSizes, Optional<Integer> nextReplaced) {
 
-    private static final int MOST_CARDS = 3;
+    private static final int MOST_COLUMNS = 3;
 
     /// Makes the selection.
     ///
@@ -49,25 +49,15 @@ public record ComparedDesigns(
                 .filter(index -> !confirmedListed || designs.get(index).finalState() != VerdictState.UNKNOWN)
                 .filter(index -> designs.get(index).failed().size() <= failed)
                 .sorted(Comparator.comparing(index -> !ConfirmedAlternative.meetsEverything(designs.get(index))));
-        List<Integer> cards = Stream.concat(preferred.stream(), others)
+        List<Integer> columns = Stream.concat(preferred.stream(), others)
                 .distinct()
-                .limit(MOST_CARDS)
+                .limit(MOST_COLUMNS)
                 .toList();
         return new ComparedDesigns(
-                cards.stream().sorted().toList(),
-                offered.stream().filter(index -> !cards.contains(index)).toList(),
+                columns.stream().sorted().toList(),
+                offered.stream().filter(index -> !columns.contains(index)).toList(),
                 sizes,
-                cards.stream().skip(MOST_CARDS - 1L).findFirst());
-    }
-
-    /// Returns the first condition of a design that not all compared designs share.
-    public static Optional<String> distinguishingCondition(DesignResult design, List<DesignResult> compared) {
-        List<List<String>> all = compared.stream()
-                .map(other -> VerdictConditions.of(other).besidePurchases())
-                .toList();
-        return VerdictConditions.of(design).besidePurchases().stream()
-                .filter(own -> !all.stream().allMatch(others -> others.contains(own)))
-                .findFirst();
+                columns.stream().skip(MOST_COLUMNS - 1L).findFirst());
     }
 
     private static boolean listsConfirmedArchitecture(DesignResult first) {
@@ -77,7 +67,7 @@ public record ComparedDesigns(
                 .anyMatch(ArchitectureChoice.BestDesign::meetsEverything);
     }
 
-    /// Returns the designs that never give way. One card remains for the user's choice.
+    /// Returns the designs that never give way. One column remains for the user's choice.
     private static Stream<Integer> permanent(List<DesignResult> designs) {
         return Stream.of(
                         Stream.of(0),
@@ -88,7 +78,7 @@ public record ComparedDesigns(
                         ConfirmedAlternative.of(designs).map(ConfirmedAlternative::index).stream())
                 .flatMap(indexes -> indexes)
                 .distinct()
-                .limit(MOST_CARDS - 1L);
+                .limit(MOST_COLUMNS - 1L);
     }
 
     /// A size with another verdict is a different answer, and so is the design without purchases.

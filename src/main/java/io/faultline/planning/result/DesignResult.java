@@ -224,12 +224,7 @@ public record DesignResult(
     }
 
     public Optional<RequirementSummary> requirement(Need need) {
-        List<RequirementSummary> workloads =
-                byWorkload().stream().filter(result -> result.need() == need).toList();
-        return workloads.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        RequirementSummary.merge(workloads, design.groups().size()));
+        return RequirementSummary.of(this, need, _ -> true);
     }
 
     /// Returns whether a requirement that the rules accept is not met in a simulation.

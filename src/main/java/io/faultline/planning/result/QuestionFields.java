@@ -5,21 +5,11 @@ import static io.faultline.advisor.ScenarioField.BETWEEN_SITES;
 import static io.faultline.advisor.ScenarioField.CACHE_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVES;
 import static io.faultline.advisor.ScenarioField.CAPACITY_DRIVE_SIZE;
-import static io.faultline.advisor.ScenarioField.COMPATIBILITY_MODE;
 import static io.faultline.advisor.ScenarioField.DATACENTER_EDITION;
-import static io.faultline.advisor.ScenarioField.DRAIN_WINDOW;
-import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
-import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
 import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.HOST_CORE_RESERVE;
 import static io.faultline.advisor.ScenarioField.HOST_MEMORY;
-import static io.faultline.advisor.ScenarioField.HOST_MEMORY_RESERVE;
-import static io.faultline.advisor.ScenarioField.INITIAL_REPLICATION_WINDOW;
 import static io.faultline.advisor.ScenarioField.LOCAL_DRIVES;
-import static io.faultline.advisor.ScenarioField.NEW_HOSTS;
 import static io.faultline.advisor.ScenarioField.PROCESSORS;
-import static io.faultline.advisor.ScenarioField.RECOVERY_POINTS;
-import static io.faultline.advisor.ScenarioField.RESILIENCY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
@@ -29,10 +19,8 @@ import static io.faultline.advisor.ScenarioField.SECOND_SITE_STORAGE;
 import static io.faultline.advisor.ScenarioField.SECOND_SITE_WINDOWS;
 import static io.faultline.advisor.ScenarioField.SECOND_VOLUME;
 import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
-import static io.faultline.advisor.ScenarioField.SPARE_MEMORY_FOR_ONE_HOST;
 import static io.faultline.advisor.ScenarioField.STORAGE_NETWORK;
 import static io.faultline.advisor.ScenarioField.TO_AZURE;
-import static io.faultline.advisor.ScenarioField.USABLE_CAPACITY;
 import static io.faultline.advisor.ScenarioField.VM_MEMORY;
 import static io.faultline.advisor.ScenarioField.WINDOWS;
 import static io.faultline.advisor.ScenarioField.WITNESS;
@@ -52,22 +40,6 @@ import java.util.stream.Stream;
 
 /// Finds the scenario values that the open questions of the design rules ask for.
 public final class QuestionFields {
-
-    /// Settings that have a default, and answers that only stand in for figures.
-    public static final Set<ScenarioField<?>> OPTIONAL = Set.of(
-            GROWTH_PERCENT,
-            GROWTH_YEARS,
-            HOST_MEMORY_RESERVE,
-            HOST_CORE_RESERVE,
-            DRAIN_WINDOW,
-            INITIAL_REPLICATION_WINDOW,
-            RECOVERY_POINTS,
-            RESILIENCY,
-            COMPATIBILITY_MODE,
-            NEW_HOSTS,
-            USABLE_CAPACITY,
-            SPARE_MEMORY_FOR_ONE_HOST,
-            SECOND_SITE_CAPACITY);
 
     private static final Set<ScenarioField<?>> AT_SECOND_SITE = Set.of(
             SECOND_SITE_HOSTS,

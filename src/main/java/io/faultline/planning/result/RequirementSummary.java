@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The result of a design for one need.
@@ -66,9 +67,18 @@ public record RequirementSummary(
                 List.of(verdict));
     }
 
+    /// Returns the result of some workloads for one need; empty if none of them has it.
+    public static Optional<RequirementSummary> of(DesignResult design, Need need, Predicate<String> workloads) {
+        List<RequirementSummary> results = design.requirements().stream()
+                .filter(verdict -> verdict.need() == need && workloads.test(verdict.workload()))
+                .map(verdict -> of(design, verdict))
+                .toList();
+        return results.isEmpty() ? Optional.empty() : Optional.of(merge(results, design.groupCount()));
+    }
+
     /// Merges the results of the workloads for one need. A workload that misses its target stands for all. Otherwise
     /// the figures are the greatest data loss and the longest downtime, each with the name of its workload.
-    static RequirementSummary merge(List<RequirementSummary> workloads, int workloadsInDesign) {
+    private static RequirementSummary merge(List<RequirementSummary> workloads, int workloadsInDesign) {
         List<RequirementSummary> sorted = workloads.stream().sorted(WORST_FIRST).toList();
         RequirementSummary worst = sorted.getFirst();
         List<RequirementSummary> compared = worst.missesTarget() || worst.rpo.isEmpty() ? List.of(worst) : sorted;

@@ -28,6 +28,10 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
     /// @param verdicts those that rest on it
     public record Item(DesignCondition condition, List<RequirementVerdict> verdicts) {
 
+        private boolean concerns(List<RequirementVerdict> some) {
+            return some.stream().anyMatch(verdicts::contains);
+        }
+
         private boolean isCited() {
             return verdicts.stream().anyMatch(verdict -> verdict.finalState() == VerdictState.MET_IF);
         }
@@ -112,11 +116,22 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
                 .filter(change -> change.values().has(ScenarioField.REPLICATION_FREQUENCY)
                         && verdict.finalState() == VerdictState.MET_IF);
         List<Change> own = Stream.concat(verdict.conditions().stream(), frequency)
-                .filter(change -> concerns(change, verdict))
+                .filter(change -> concerns(change, verdict) && !isShorterFrequency(design, change, verdict))
                 .toList();
         boolean explained =
                 !verdict.limits().isEmpty() || own.stream().anyMatch(change -> !change.isRequested(design.scenario()));
-        return explained ? own : verdict.conditions();
+        return explained
+                        || verdict.conditions().stream().anyMatch(change -> isShorterFrequency(design, change, verdict))
+                ? own
+                : verdict.conditions();
+    }
+
+    /// Returns whether a change sets a replication frequency that only other groups need.
+    private static boolean isShorterFrequency(DesignResult design, Change change, RequirementVerdict verdict) {
+        return change.values().has(ScenarioField.REPLICATION_FREQUENCY)
+                && design.design().groupsWithLongerFrequency().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(group -> group.index() == verdict.group());
     }
 
     private static boolean concerns(Change change, RequirementVerdict verdict) {
@@ -170,11 +185,11 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
                 : Optional.of(Plural.of(items.size(), "condition"));
     }
 
-    /// Returns the conditions and prerequisites for a place that already lists the purchases.
-    List<String> besidePurchases() {
-        return Stream.concat(conditions().stream(), prerequisites.stream())
-                .filter(one -> !one.equals(PURCHASES))
-                .map(DesignCondition::text)
+    /// Returns what some verdicts depend on apart from the purchases, the most important first.
+    public List<String> besidePurchases(List<RequirementVerdict> verdicts) {
+        return items.stream()
+                .filter(item -> !item.condition().equals(PURCHASES) && item.concerns(verdicts))
+                .map(item -> item.condition().text())
                 .toList();
     }
 
@@ -182,12 +197,21 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
     /// shares
     /// with another, such as `Met, given 1`.
     public String describe(RequirementVerdict verdict) {
+        return describe(verdict.finalVerdict(), List.of(verdict));
+    }
+
+    /// Does the same for the verdicts of several workloads, which have the same state.
+    public String describe(RequirementSummary result) {
+        return describe(result.verdict(), result.verdicts());
+    }
+
+    private String describe(String verdict, List<RequirementVerdict> verdicts) {
         String numbers = IntStream.range(0, items.size())
-                .filter(index -> items.get(index).verdicts().contains(verdict))
+                .filter(index -> items.get(index).concerns(verdicts))
                 .mapToObj(index -> String.valueOf(index + 1))
                 .collect(Collectors.joining(", "));
-        return verdict.finalVerdict()
-                + switch (verdict.finalState()) {
+        return verdict
+                + switch (verdicts.getFirst().finalState()) {
                     case MET_IF -> " " + numbers;
                     case MET -> numbers.isEmpty() ? "" : ", given " + numbers;
                     case UNKNOWN, NOT_MET -> "";

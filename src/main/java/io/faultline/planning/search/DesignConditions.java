@@ -90,7 +90,21 @@ final class DesignConditions {
                 .flatMap(change -> DesignCondition.of(change).stream()
                         .map(condition -> change.kind() == ChangeKind.WITNESS
                                 ? markIfOptional(condition.withReason(witnessReason(design)), change, requirements)
-                                : condition));
+                                : change.values().has(ScenarioField.REPLICATION_FREQUENCY)
+                                        ? withGroups(condition, design)
+                                        : condition));
+    }
+
+    /// Names the groups that a replication frequency is for, unless it is for all.
+    private static DesignCondition withGroups(DesignCondition condition, InfrastructureDesign design) {
+        List<VmGroup> slower = design.groupsWithLongerFrequency().values().stream()
+                .flatMap(List::stream)
+                .toList();
+        List<String> names = design.groups().stream()
+                .filter(group -> group.replicaTarget() != ReplicaTarget.NONE && !slower.contains(group))
+                .map(VmGroup::name)
+                .toList();
+        return names.isEmpty() || names.size() == design.groups().size() ? condition : condition.forGroups(names);
     }
 
     private static DesignCondition markIfOptional(
@@ -202,7 +216,7 @@ final class DesignConditions {
                 ? Stream.of(new DesignCondition(
                         Kind.EQUIPMENT,
                         text,
-                        text + " To size new hosts, select Replace under Hardware (target: replace).",
+                        text + " To size new hosts, choose to replace the existing ones.",
                         "",
                         List.of()))
                 : Stream.empty();

@@ -139,26 +139,9 @@ public final class OmittedValues {
     }
 
     private void hostsAndVms() {
-        omit(
-                true,
-                "This value is checked by calculation, not simulated.",
-                ScenarioField.VCPUS,
-                ScenarioField.PEAK_CPU_CORES,
-                ScenarioField.GROWTH_PERCENT,
-                ScenarioField.GROWTH_YEARS,
-                ScenarioField.HOST_SOCKETS,
-                ScenarioField.HOST_MEMORY_RESERVE,
-                ScenarioField.HOST_CORE_RESERVE,
-                ScenarioField.SECOND_SITE_HOST_CORES,
-                ScenarioField.SECOND_SITE_STORAGE,
-                ScenarioField.CONCURRENT_VM_STARTS,
-                ScenarioField.DRAIN_WINDOW,
-                ScenarioField.INITIAL_REPLICATION_WINDOW,
-                ScenarioField.SITE_LINK_INTERVAL,
-                ScenarioField.SITE_LINK_NOTIFICATION,
-                ScenarioField.REPLICAS_SEEDED,
-                ScenarioField.BACKUP_LINK,
-                ScenarioField.RESTORE_RATE);
+        ScenarioField.all()
+                .forEach(field ->
+                        omit(field.isCalculatedOnly(), "This value is checked by calculation, not simulated.", field));
         String onlyProposals = "This value only limits which designs are proposed.";
         omit(true, onlyProposals, BUY);
         omit(!design.scenario().keepsHostFree(), onlyProposals, ScenarioField.STANDBY_HOST);

@@ -20,6 +20,7 @@ import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.design.StorageLayout;
+import io.faultline.planning.design.VmGroup;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.TopicSummary;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,12 +52,22 @@ final class CalculatedRows {
     private final CurrentCluster cluster;
     private final DesignResult assessed;
     private final Set<Need> required;
+    private final Predicate<String> workloads;
+
+    /// The group of each VM that is judged.
+    private final List<VmGroup> groups;
 
     /// Creates the rows.
     ///
     /// @param assessed the current design under [#withAllNeeds]
     /// @param required the needs that a scenario or a policy states
-    CalculatedRows(CurrentCluster cluster, DesignResult assessed, Set<Need> required) {
+    /// @param workloads selects the groups that the situations are judged for, by name
+    CalculatedRows(CurrentCluster cluster, DesignResult assessed, Set<Need> required, Predicate<String> workloads) {
+        this.workloads = workloads;
+        this.groups = assessed.design().vms().stream()
+                .map(assessed.design()::group)
+                .filter(group -> workloads.test(group.name()))
+                .toList();
         this.cluster = cluster;
         this.assessed = assessed;
         this.required = required;
@@ -73,6 +85,9 @@ final class CalculatedRows {
             boolean asStated = stated.wanted() == Told.YES
                     || (wanted.contains(need) && !policy.needs().containsKey(need));
             demands.put(need, tighten(policy, asStated ? stated : Demand.of(need, Told.YES)));
+        }
+        if (wanted.contains(Need.PLANNED_SITE_MOVE)) {
+            demands.put(Need.PLANNED_SITE_MOVE, scenario.demand(Need.PLANNED_SITE_MOVE));
         }
         List<Workload> workloads = scenario.workloads().stream()
                 .map(workload -> workload.withDemands(workload.demands().values().stream()
@@ -98,9 +113,18 @@ final class CalculatedRows {
                 .toList();
     }
 
+    /// Returns the verdict on a planned move, which a status has no row for.
+    ResilienceRow plannedSiteMove() {
+        return situation(ResilienceTopic.SITE_FAILURE, Need.PLANNED_SITE_MOVE);
+    }
+
     private ResilienceRow situation(ResilienceTopic topic) {
-        Need need = topic.need().orElseThrow();
-        RequirementSummary result = assessed.requirement(need).orElse(null);
+        return situation(topic, topic.need().orElseThrow());
+    }
+
+    private ResilienceRow situation(ResilienceTopic topic, Need need) {
+        RequirementSummary result =
+                RequirementSummary.of(assessed, need, workloads).orElse(null);
         if (result == null || cluster.isIdle()) {
             return ResilienceRow.of(topic, NOT_APPLICABLE, "No VM is running.", List.of());
         }
@@ -120,11 +144,19 @@ final class CalculatedRows {
             String gap = topic == ResilienceTopic.SITE_FAILURE
                     ? "No VM has a replica, and no cluster spans two sites."
                     : "No cluster with shared storage restarts the VMs, and none has a replica.";
-            return ResilienceRow.of(topic, NOT_COVERED, gap, List.of()).withSuggestion(suggest(need), isExpected(need));
+            String brief = need != Need.SITE_DISASTER
+                    ? ""
+                    : assessed.design().isVmCountKnown() ? ForecastText.stayOff(groups.size()) : "The VMs stay off";
+            return ResilienceRow.of(topic, NOT_COVERED, gap, List.of())
+                    .withBrief(brief)
+                    .withSuggestion(suggest(need), isExpected(need));
         }
         ResilienceRow row = switch (result.state()) {
             case MET, MET_IF ->
-                withExempt(ResilienceRow.of(topic, COVERED, covered(technology, result), evidence(verdict)), result);
+                withExempt(
+                        ResilienceRow.of(topic, COVERED, covered(technology, result), evidence(verdict))
+                                .withBrief(need == Need.NO_EXTERNAL_SAN ? "No downtime" : result.figure()),
+                        result);
             case UNKNOWN -> ResilienceRow.of(topic, UNKNOWN, result.problem(), verdict.questions());
             case NOT_MET ->
                 ResilienceRow.of(
@@ -173,10 +205,10 @@ final class CalculatedRows {
 
     /// Counts the VMs that a need is not required of, or that its technology does not support.
     private ResilienceRow withExempt(ResilienceRow row, RequirementSummary result) {
-        int all = assessed.design().vms().size();
+        int all = groups.size();
         int covered = VmCoverage.of(result.verdicts(), all).coveredVms();
-        int required = (int) assessed.design().vms().stream()
-                .filter(vm -> assessed.design().group(vm).technologies().containsKey(result.need()))
+        int required = (int) groups.stream()
+                .filter(group -> group.technologies().containsKey(result.need()))
                 .count();
         int others = all - Math.min(covered, required);
         return others == 0
@@ -252,6 +284,7 @@ final class CalculatedRows {
                             COVERED,
                             same ? site.summary() : "Every VM has a replica to fail over to.",
                             same ? site.rules() : List.of())
+                    .withBrief(same ? site.brief() : "")
                     .withTechnology(Technology.HYPER_V_REPLICA);
         }
         String gap = (unprotected.size() == cluster.vms().size()
@@ -284,10 +317,11 @@ final class CalculatedRows {
                 && summary.state() == VerdictState.MET
                 && !kinds.getFirst().isEmpty();
         return ResilienceRow.of(
-                topic,
-                verdictOf(summary.state()),
-                alike ? "All hosts have " + kinds.getFirst() + " processors." : summary.text() + ".",
-                worstFirst(assessed.cpuCompatibility().trace()));
+                        topic,
+                        verdictOf(summary.state()),
+                        alike ? "All hosts have " + kinds.getFirst() + " processors." : summary.text() + ".",
+                        worstFirst(assessed.cpuCompatibility().trace()))
+                .withBrief(summary.text());
     }
 
     private ResilienceRow quorum() {
@@ -300,12 +334,13 @@ final class CalculatedRows {
         }
         TopicSummary summary = assessed.quorumSummary();
         return ResilienceRow.of(
-                topic,
-                verdictOf(summary.state()),
-                summary.state() == VerdictState.MET
-                        ? summary.text() + "."
-                        : assessed.quorum().text(),
-                worstFirst(assessed.quorum().trace()));
+                        topic,
+                        verdictOf(summary.state()),
+                        summary.state() == VerdictState.MET
+                                ? summary.text() + "."
+                                : assessed.quorum().text(),
+                        worstFirst(assessed.quorum().trace()))
+                .withBrief(summary.text());
     }
 
     private static List<Check> worstFirst(List<Check> checks) {

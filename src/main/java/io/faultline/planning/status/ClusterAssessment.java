@@ -50,8 +50,21 @@ public final class ClusterAssessment {
 
     private final Map<String, String> dependencies = new HashMap<>();
 
+    private final Predicate<String> workloads;
+
+    private ClusterAssessment(ClusterAssessment all, Predicate<String> workloads) {
+        this.workloads = workloads;
+        cluster = all.cluster;
+        assessed = all.assessed;
+        required.addAll(all.required);
+        dependencies.putAll(all.dependencies);
+        groups.putAll(all.groups);
+        groups.values().removeIf(group -> !workloads.test(group.name()));
+    }
+
     /// Runs the design rules.
     public ClusterAssessment(CurrentCluster cluster, Assessor rules) {
+        workloads = _ -> true;
         this.cluster = cluster;
         Scenario scenario = cluster.design().scenario();
         required.addAll(scenario.together().wanted());
@@ -75,8 +88,24 @@ public final class ClusterAssessment {
 
     /// Returns the status by the rules alone.
     public ResilienceStatus calculate() {
-        return new ResilienceStatus(
-                new CalculatedRows(cluster, assessed, required).build(), cluster.compliance(), List.of());
+        return new ResilienceStatus(calculatedRows().build(), cluster.compliance(), List.of());
+    }
+
+    CalculatedRows calculatedRows() {
+        return new CalculatedRows(cluster, assessed, required, workloads);
+    }
+
+    CurrentCluster cluster() {
+        return cluster;
+    }
+
+    DesignResult assessed() {
+        return assessed;
+    }
+
+    /// Returns the assessment of only some groups. It runs no rules.
+    ClusterAssessment forWorkloads(List<String> names) {
+        return new ClusterAssessment(this, names::contains);
     }
 
     /// Returns the time until an operator fails over.
@@ -149,7 +178,15 @@ public final class ClusterAssessment {
                 .map(target -> " That misses the " + target + ".")
                 .orElse("");
         ResilienceStatus failed = status.withFailed(
-                explained ? simulated : simulated.atBest(NOT_COVERED, ForecastText.describe(judged) + miss));
+                explained
+                        ? simulated
+                        : simulated
+                                .atBest(NOT_COVERED, ForecastText.describe(judged) + miss)
+                                .withBrief(
+                                        judged.offline().isEmpty()
+                                                ? ""
+                                                : ForecastText.stayOff(
+                                                        judged.offline().size())));
         return topic == ResilienceTopic.HOST_FAILURE ? withLostQuorum(failed, forecasts) : failed;
     }
 
@@ -203,7 +240,7 @@ public final class ClusterAssessment {
         Need need = row.topic() == ResilienceTopic.STORAGE_FAILURE
                 ? Need.SITE_DISASTER
                 : row.topic().need().orElseThrow();
-        Optional<RequirementSummary> result = assessed.requirement(need)
+        Optional<RequirementSummary> result = RequirementSummary.of(assessed, need, workloads)
                 .filter(known -> known.verdicts().getFirst().technology().equals(row.technology()));
         Duration rpo = result.flatMap(RequirementSummary::rpo)
                 .map(RecoveryFigure::value)
@@ -214,10 +251,11 @@ public final class ClusterAssessment {
         if (worst.dataLoss().compareTo(rpo) <= 0 && worst.recoveryTime().compareTo(rto) <= 0) {
             return row;
         }
+        String figures = "RPO " + VerdictText.measured(Collections.max(List.of(rpo, worst.dataLoss()))) + ", RTO "
+                + VerdictText.measured(Collections.max(List.of(rto, worst.recoveryTime())));
         return row.atBest(
-                COVERED,
-                row.technology().map(Technology::displayName).orElse("Recovery") + ": RPO "
-                        + VerdictText.measured(Collections.max(List.of(rpo, worst.dataLoss()))) + ", RTO "
-                        + VerdictText.measured(Collections.max(List.of(rto, worst.recoveryTime()))) + ".");
+                        COVERED,
+                        row.technology().map(Technology::displayName).orElse("Recovery") + ": " + figures + ".")
+                .withBrief(figures);
     }
 }

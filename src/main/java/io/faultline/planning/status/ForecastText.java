@@ -22,6 +22,11 @@ public final class ForecastText {
         return "If " + forecast.failure().describe() + ", " + outcome(forecast);
     }
 
+    /// Returns `52 VMs stay off`.
+    static String stayOff(int vms) {
+        return Plural.grouped(vms, "VM") + (vms == 1 ? " stays off" : " stay off");
+    }
+
     private static String outcome(FailureForecast forecast) {
         List<SimulatedMiss> offline = forecast.offline();
         if (!offline.isEmpty()) {

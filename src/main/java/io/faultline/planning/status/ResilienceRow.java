@@ -9,6 +9,7 @@ import java.util.Optional;
 /// The verdict on one topic.
 ///
 /// @param summary one sentence: the technology with its RPO and RTO, or what goes wrong
+/// @param brief the outcome in a few words, such as `52 VMs stay off`; empty if the summary cannot be shortened
 /// @param expected whether anyone requires it, or the cluster has a technology for it; otherwise a gap is no fault
 /// @param technology what is in place for it
 /// @param suggestion what would cover it, if nothing is in place
@@ -18,6 +19,7 @@ public record ResilienceRow(
         ResilienceTopic topic,
         ResilienceVerdict verdict,
         String summary,
+        String brief,
         boolean expected,
         Optional<Technology> technology,
         Optional<Technology> suggestion,
@@ -30,6 +32,7 @@ public record ResilienceRow(
                 topic,
                 verdict,
                 summary,
+                "",
                 true,
                 Optional.empty(),
                 Optional.empty(),
@@ -49,22 +52,28 @@ public record ResilienceRow(
     ResilienceRow atBest(ResilienceVerdict other, String reason) {
         return other.compareTo(verdict) < 0
                 ? this
-                : new ResilienceRow(topic, other, reason, expected, technology, suggestion, rules, forecast);
+                : new ResilienceRow(topic, other, reason, "", expected, technology, suggestion, rules, forecast);
     }
 
     ResilienceRow withTechnology(Technology inPlace) {
-        return new ResilienceRow(topic, verdict, summary, expected, Optional.of(inPlace), suggestion, rules, forecast);
+        return new ResilienceRow(
+                topic, verdict, summary, brief, expected, Optional.of(inPlace), suggestion, rules, forecast);
     }
 
     ResilienceRow withSuggestion(Optional<Technology> missing, boolean required) {
-        return new ResilienceRow(topic, verdict, summary, required, technology, missing, rules, forecast);
+        return new ResilienceRow(topic, verdict, summary, brief, required, technology, missing, rules, forecast);
     }
 
     ResilienceRow withRules(List<Sentence> others) {
-        return new ResilienceRow(topic, verdict, summary, expected, technology, suggestion, others, forecast);
+        return new ResilienceRow(topic, verdict, summary, brief, expected, technology, suggestion, others, forecast);
     }
 
     ResilienceRow withForecast(FailureForecast worst) {
-        return new ResilienceRow(topic, verdict, summary, expected, technology, suggestion, rules, Optional.of(worst));
+        return new ResilienceRow(
+                topic, verdict, summary, brief, expected, technology, suggestion, rules, Optional.of(worst));
+    }
+
+    ResilienceRow withBrief(String outcome) {
+        return new ResilienceRow(topic, verdict, summary, outcome, expected, technology, suggestion, rules, forecast);
     }
 }

@@ -55,7 +55,8 @@ public class Participation {
             if (others.stream().anyMatch(Participant::own)) {
                 return;
             }
-            if (others.stream().anyMatch(other -> other.name().equalsIgnoreCase(clean))) {
+            if (others.stream()
+                    .anyMatch(other -> other.hasAccess() && other.name().equalsIgnoreCase(clean))) {
                 throw new WorkshopRefusedException("Someone named " + clean + " has already joined. Add something to "
                         + "your name, or ask the facilitator to remove the earlier entry.");
             }

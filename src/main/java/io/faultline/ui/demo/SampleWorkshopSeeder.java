@@ -38,7 +38,7 @@ final class SampleWorkshopSeeder {
               siteDisaster: { rpo: 1h, rto: 4h }
             have:
               { windows: 2025, datacenterEdition: yes, domain: yes, sharedStorage: yes, witness: no,
-                clusterNetworks: 2, peakCpuCores: 60, guestBoot: 45s, decision: 15m, azure: no,
+                clusterNetworks: 2, peakCpuCores: 60, guestBoot: 45s, decision: 15m, azure: no, copiedDisks: no,
                 secondSite: yes, secondSiteHosts: 3, secondSiteHostMemory: 512GB, secondSiteHostCores: 64,
                 secondSiteWindows: 2025, secondSiteStorage: 20TB, betweenSites: 500Mbit/s, roundTrip: 12ms }
             workloads:

@@ -65,9 +65,9 @@ public final class ReportArticle extends Article {
         }
         add(firstPage);
         Div page = firstPage;
+        Div approval = Pieces.div("approval");
         for (ReportSection section : report.summary()) {
-            if (section.blocks().stream().anyMatch(ReportBlock.Signatures.class::isInstance) && isContinuous(report)) {
-                Div approval = Pieces.div("approval");
+            if (isContinuous(report) && report.closing().contains(section)) {
                 write(section, approval);
                 page.add(approval);
             } else {

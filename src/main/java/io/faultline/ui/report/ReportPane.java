@@ -11,7 +11,7 @@ public final class ReportPane extends Div {
 
     public ReportPane(Report report) {
         addClassNames("report-pane", "paper-ground");
-        Div actions = Pieces.div("report-actions", new PrintButton(), new SaveMarkdown(report));
+        Div actions = Pieces.div("report-actions", new PrintButton(), new SaveWord(report), new SaveMarkdown(report));
         if (report.details().stream().anyMatch(section -> section.title().equals("Appendix"))) {
             actions.addComponentAtIndex(1, PrintButton.withoutAppendix());
         }

@@ -3,14 +3,14 @@ package io.faultline.ui.shell;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.server.communication.AtmospherePushConnection;
 import com.vaadin.flow.server.communication.PushConnection;
-/// Creates push connections that can be closed from both ends at once. Vaadin finds it as a service.
-///
-/// A page that is left closes its WebSocket and reports its end with a request. If the socket closes while that
-/// request disconnects it, Atmosphere throws, and Vaadin would not finish removing the page from its session.
 import com.vaadin.flow.server.communication.PushConnectionFactory;
 import com.vaadin.flow.server.communication.PushHandler;
 import java.util.stream.Stream;
 
+/// Creates push connections that can be closed from both ends at once. Vaadin finds it as a service.
+///
+/// A page that is left closes its WebSocket and reports its end with a request. If the socket closes while that
+/// request disconnects it, Atmosphere throws, and Vaadin would not finish removing the page from its session.
 public final class PushConnections implements PushConnectionFactory {
     @Override
     public PushConnection apply(UI ui) {

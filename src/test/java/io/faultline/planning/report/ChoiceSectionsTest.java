@@ -167,7 +167,7 @@ class ChoiceSectionsTest {
         Scenario scenario = TestReports.scenario(yaml);
         List<DesignResult> designs = SharedAssessments.of(scenario).allDesigns();
         int selected = designs.stream().map(DesignResult::label).toList().indexOf(name);
-        return DecisionReport.write(scenario, designs, selected, Optional.empty(), List.of(), Optional.empty(), notes);
+        return TestReports.write(scenario, designs, selected, Optional.empty(), List.of(), Optional.empty(), notes);
     }
 
     private static DecisionNotes notes(String rationale, String objections, Position... positions) {

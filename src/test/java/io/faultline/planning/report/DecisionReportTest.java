@@ -76,7 +76,6 @@ class DecisionReportTest {
                         "## Results",
                         "## Why this option",
                         "## Objections",
-                        "\n---\n",
                         "## Purchases",
                         "Windows Server Datacenter",
                         "## Prerequisites",
@@ -121,7 +120,7 @@ class DecisionReportTest {
                 have: {hosts: 3, sharedStorage: yes, secondSite: no, azure: no, buy: nothing}
                 """);
         for (String table : List.of("Results", "Requirements and results")) {
-            List<String> cells = rows(report, table).getLast().cells();
+            List<String> cells = rows(report, table).get(1).cells();
             assertThat(cells.getFirst()).startsWith("Site failure");
             assertThat(cells.getLast()).startsWith("Not met");
         }
@@ -137,7 +136,7 @@ class DecisionReportTest {
         List<DesignResult> stretched = SharedAssessments.of(scenario).designs().stream()
                 .filter(design -> design.design().topology().stretched())
                 .toList();
-        Report report = DecisionReport.write(
+        Report report = TestReports.write(
                 scenario, stretched, 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
         assertThat(report.title()).contains("Stretch cluster");
         assertThat(bullets(report, "Required changes")).anyMatch(change -> change.contains("witness"));
@@ -176,9 +175,9 @@ class DecisionReportTest {
                         "", Optional.empty(), "", "Why.\n".repeat(500), "", Optional.empty(), List.of(), List.of()));
         assertThat(rows(report, "Results"))
                 .extracting(row -> row.cells().getFirst())
-                .hasSize(11)
+                .hasSize(15)
                 .startsWith("Host failure", "Site failure: Tier 0")
-                .endsWith("Site failure: Tier 9");
+                .endsWith("Site failure: Tier 9", "CPU compatibility", "Quorum", "To buy", "Cost");
         assertThat(rows(report, "Requirements and results"))
                 .hasSize(11)
                 .first()

@@ -91,9 +91,6 @@ class PriceListTest {
         assertThat(dearAzure.cheaperThan(AZURE).orElseThrow().sentence())
                 .startsWith(REPLICA.name() + " meets every requirement")
                 .endsWith("Compared with " + AZURE.name() + ", it costs 500 EUR less per month.");
-        assertThat(dearAzure.cheaperThan(AZURE).orElseThrow().summary())
-                .startsWith(REPLICA.name())
-                .endsWith("every requirement and costs 500 EUR less per month.");
         assertThat(dearAzure.cheaperThan(REPLICA)).isEmpty();
         assertThat(tradeOff.cheaperThan(AZURE).orElseThrow().sentence())
                 .containsPattern("900 EUR less per month, but \\d+ EUR more to buy");
@@ -102,8 +99,8 @@ class PriceListTest {
 
     @Test
     void aFrozenBillOfAnEarlierReleaseKeepsItsPartialTotalAndItsPeriod() {
-        var json = BillOfMaterialsJson.write(
-                BillOfMaterials.of(REPLICA, new UnitPrices("EUR", Map.of("secondSite", BigDecimal.TEN), Map.of())));
+        var json = BillOfMaterialsJson.write(BillOfMaterials.of(
+                REPLICA, new UnitPrices("EUR", Map.of("secondSite", BigDecimal.TEN), Map.of(), List.of())));
 
         assertThat(BillOfMaterialsText.total(BillOfMaterialsJson.read(json))).startsWith("No total. Not priced: Host");
         json.remove("period");
@@ -118,7 +115,6 @@ class PriceListTest {
 
         assertThat(PriceTotal.describe(REPLICA, list.prices())).containsPattern("without \\d+ EUR for licenses");
         assertThat(list.cheaperThan(AZURE).orElseThrow().sentence()).contains("With the licenses to confirm");
-        assertThat(list.cheaperThan(AZURE).orElseThrow().summary()).endsWith(", without the licenses to confirm.");
     }
 
     @Test

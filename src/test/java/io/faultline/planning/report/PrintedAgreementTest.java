@@ -9,12 +9,15 @@ import io.faultline.Sweep;
 import io.faultline.advisor.Advisor;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.UnitPrices;
 import io.faultline.audit.Customer;
 import io.faultline.audit.CustomerGenerator;
 import io.faultline.planning.InProcessProduct;
 import io.faultline.planning.report.ReportBlock.TableRow;
+import io.faultline.planning.report.summary.DesignColumn;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.comparison.ComparisonRow;
 import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.result.diagram.FailureOutcome;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares the printed statements about generated customers with each other, as a reader of the card, the summary and
+/// Compares the printed statements about generated customers with each other, as a reader of Options, the summary and
 /// the record would. No expected value comes from the result behind them.
 @NullMarked
 @Tag("long")
@@ -117,21 +121,24 @@ class PrintedAgreementTest {
         if (simulated) {
             designs.set(0, DesignSimulation.complete(designs.getFirst(), ProductLimits.shipped()));
         }
-        Report report = DecisionReport.write(
+        Report report = TestReports.write(
                 assessment.scenario(), designs, 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
         String text = ReportMarkdown.write(report.asPrinted());
         String signed = text.substring(0, text.indexOf("## Appendix"));
 
         checkConditions(report);
         checkPurchases(report, AdviceSummary.write(assessment).replace("\n    ", " "));
+        checkFigures(
+                designs.getFirst(),
+                report,
+                AdviceSummary.write(simulated ? assessment.withSimulated(designs.subList(0, 1)) : assessment)
+                        .replace("\n    ", " "));
         checkRisks(report);
         checkAppendix(report, designs);
         softly.assertThat(text.contains("### Further risks"))
                 .as("further risks")
                 .isEqualTo(signed.contains("further risks"));
         if (simulated) {
-            checkCard(designs.getFirst(), FailedPart.HOST, "Host failure", report);
-            checkCard(designs.getFirst(), FailedPart.SITE, "Site failure", report);
             checkRecoveredVms(FailureOutcome.of(designs.getFirst(), FailedPart.SITE), signed);
         }
         softly.assertAll();
@@ -139,17 +146,17 @@ class PrintedAgreementTest {
     }
 
     private void checkConditions(Report report) {
-        softly.assertThat(find("(?:if|given|,) (\\d+)", column(report, "Results", 4)))
+        softly.assertThat(find("(?:if|given|,) (\\d+)", column(report, "Results", -1)))
                 .as("cited conditions")
                 .hasSameElementsAs(IntStream.rangeClosed(1, conditions(report).size())
                         .mapToObj(String::valueOf)
                         .toList());
         for (TableRow row : rows(report, "Results")) {
-            List<String> cited = find("(\\d+)(?:,|$)", row.cells().get(4)).stream()
+            List<String> cited = find("(\\d+)(?:,|$)", row.cells().getLast()).stream()
                     .map(number -> conditions(report).get(Integer.parseInt(number) - 1))
                     .toList();
-            if (row.cells().get(1).equals("Azure Site Recovery")
-                    && row.cells().get(4).startsWith("Met")) {
+            if (row.cells().reversed().get(1).startsWith("Azure Site Recovery")
+                    && row.cells().getLast().startsWith("Met")) {
                 softly.assertThat(cited)
                         .as("conditions of %s", row.cells())
                         .containsAll(conditions(report).stream()
@@ -182,13 +189,13 @@ class PrintedAgreementTest {
                         .filter(risk -> risk.matches("(Partial disaster recovery|Not protected against a site).*")))
                 .as("unprotected groups")
                 .hasSizeLessThan(2);
-        String figures = column(report, "Results", 3);
+        String figures = column(report, "Results", -2);
         softly.assertThat(find(
                         "(?m)^(?:Host|Site) failure(?: \\([^)]*\\))?: .*?(?:loses up to|Recovery takes) ((?:about )?\\d.*?) (?:of data|\\()",
                         String.join("\n", risks)))
                 .as("times of missed targets in %s", figures)
                 .allMatch(time -> figures.contains("–") || figures.contains("O " + time));
-        if (!column(report, "Results", 4).contains("Not met")) {
+        if (!column(report, "Results", -1).contains("Not met")) {
             softly.assertThat(risks).as("doubts about a met RPO").noneMatch(risk -> risk.startsWith("The RPO "));
         }
     }
@@ -208,19 +215,25 @@ class PrintedAgreementTest {
                 .isSubsetOf(designs.stream().map(DesignResult::name).toList());
     }
 
-    private void checkCard(DesignResult design, FailedPart part, String requirement, Report report) {
-        String results = rows(report, "Results").stream()
-                .map(TableRow::cells)
-                .filter(cells -> cells.getFirst().startsWith(requirement))
-                .map(cells -> (cells.get(3).startsWith("RTO") ? "RPO 0 s, " : "") + cells.get(3) + ",")
-                .collect(Collectors.joining());
-        FailureOutcome.of(design, part)
-                .figures()
-                .filter(_ -> !results.isEmpty())
-                .ifPresent(card -> softly.assertThat(results)
-                        .as("figures of the card")
-                        .containsIgnoringCase("RPO " + card.dataLoss().text() + ",")
-                        .containsIgnoringCase("RTO " + card.downtime().text() + ","));
+    /// Compares the table of Options, the summary, the record and its Word file.
+    private void checkFigures(DesignResult design, Report report, String summary) {
+        var options = new DesignColumn(design, UnitPrices.NONE);
+        List<List<String>> word = WordContent.of(report).rows();
+        for (ComparisonRow row : ComparisonRow.of(List.of(design), Set.of())) {
+            List<String> signed = rows(report, "Results").stream()
+                    .map(TableRow::cells)
+                    .filter(cells -> cells.getFirst().equals(row.title()))
+                    .findFirst()
+                    .orElseThrow();
+            softly.assertThat(word).as("rows in Word").contains(signed);
+            for (String figure :
+                    find("(R[PT]O (?:about )?\\d[^,(]*[a-z])", options.cell(row).result())) {
+                softly.assertThat(signed.get(signed.size() - 2)).as("record").contains(figure);
+                if (summary.contains("\nRecommendation:")) {
+                    softly.assertThat(summary).as("summary").contains(figure);
+                }
+            }
+        }
     }
 
     private void checkRecoveredVms(FailureOutcome card, String signed) {
@@ -232,7 +245,9 @@ class PrintedAgreementTest {
     }
 
     private static String column(Report report, String section, int index) {
-        return rows(report, section).stream().map(row -> row.cells().get(index)).collect(Collectors.joining("\n"));
+        return rows(report, section).stream()
+                .map(row -> row.cells().get(Math.floorMod(index, row.cells().size())))
+                .collect(Collectors.joining("\n"));
     }
 
     private static List<String> find(String pattern, String text) {

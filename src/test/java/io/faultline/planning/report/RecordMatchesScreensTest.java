@@ -74,7 +74,7 @@ class RecordMatchesScreensTest {
                 new ArrayList<>(SharedAssessments.of(environment.scenario()).allDesigns());
         designs.set(1, designs.get(1).withSweep(List.of(failure)));
 
-        Report report = DecisionReport.write(
+        Report report = TestReports.write(
                 environment.scenario(),
                 designs,
                 0,

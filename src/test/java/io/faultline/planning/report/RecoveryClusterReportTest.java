@@ -35,7 +35,7 @@ class RecoveryClusterReportTest {
         var assessor = new Assessor(Advisor.shipped());
         DesignResult design = assessor.assess(environment.scenario()).recommended();
         var findings = TestReports.findings(environment, List.of(), List.of(), List.of());
-        return DecisionReport.write(
+        return TestReports.write(
                 environment.scenario(),
                 List.of(design),
                 0,

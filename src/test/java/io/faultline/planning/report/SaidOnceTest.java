@@ -70,7 +70,7 @@ class SaidOnceTest {
         assertQuantities(summary, designs.getFirst(), result);
         for (int index = 0; index < designs.size(); index++) {
             DesignResult design = designs.get(index);
-            Report report = DecisionReport.write(
+            Report report = TestReports.write(
                     scenario, designs, index, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
             assertNoRepetition(prose(report));
             assertQuantities(prose(report), design, result);

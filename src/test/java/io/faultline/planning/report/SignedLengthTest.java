@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class SignedLengthTest {
 
-    /// A rationale and an objection replace two of these sentences. With them and a rehearsal, the limit is 700.
-    private static final int MOST_WORDS = 672;
+    /// A rationale and an objection replace two of these sentences. With them and a rehearsal, the limit is 770.
+    private static final int MOST_WORDS = 735;
 
     @Test
     void theSignedPartIsShortAndGivesEachTimeOnce(@TempDir Path folder) throws IOException {

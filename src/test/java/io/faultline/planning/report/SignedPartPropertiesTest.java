@@ -51,7 +51,7 @@ class SignedPartPropertiesTest {
         for (int index = 0; index < designs.size(); index++) {
             DesignResult design = designs.get(index);
             UnitPrices prices = prices(design, seed);
-            Report full = DecisionReport.write(
+            Report full = TestReports.write(
                     scenario.withPrices(prices),
                     designs,
                     index,
@@ -96,7 +96,7 @@ class SignedPartPropertiesTest {
                 prices.put(item.kind().priceKey(), BigDecimal.valueOf(random.nextLong(1, 2_000_000), 2));
             }
         }
-        return new UnitPrices("EUR", prices, Map.of());
+        return new UnitPrices("EUR", prices, Map.of(), List.of());
     }
 
     private static void assertLinesAndTotal(Report signed, String heading, BillOfMaterials bill) {

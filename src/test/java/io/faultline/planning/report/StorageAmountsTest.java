@@ -92,7 +92,7 @@ class StorageAmountsTest {
                 .collect(Collectors.toSet());
         assertThat(steps).isNotEmpty();
         Report record =
-                DecisionReport.write(scenario, designs, 0, Optional.empty(), List.of(), findings, DecisionNotes.NONE);
+                TestReports.write(scenario, designs, 0, Optional.empty(), List.of(), findings, DecisionNotes.NONE);
         return unexplained(ReportMarkdown.write(record).replace("\\", ""), steps);
     }
 

@@ -1,14 +1,23 @@
 package io.faultline.planning.report;
 
+import io.faultline.advisor.Advisor;
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.InventoryVm;
+import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
 import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.failure.VmOutcome;
+import io.faultline.planning.result.verdict.Threshold;
+import io.faultline.planning.search.Assessor;
+import io.faultline.planning.simulation.DesignProof;
+import io.faultline.planning.simulation.Proof;
+import io.faultline.planning.status.ClusterAssessment;
+import io.faultline.planning.status.TodayColumn;
 import io.faultline.testing.SharedAssessments;
 import io.faultline.testing.TestOutcomes;
 import java.time.Duration;
@@ -31,8 +40,25 @@ public final class TestReports {
     }
 
     static Report of(Scenario scenario, Optional<EnvironmentFindings> findings, DecisionNotes notes) {
-        return DecisionReport.write(
+        return TestReports.write(
                 scenario, SharedAssessments.of(scenario).allDesigns(), 0, Optional.empty(), List.of(), findings, notes);
+    }
+
+    /// Writes a record as the product does, with the built-in rules and the default seed.
+    public static Report write(
+            Scenario scenario,
+            List<DesignResult> designs,
+            int selected,
+            Optional<DesignProof> proof,
+            List<Threshold> thresholds,
+            Optional<EnvironmentFindings> findings,
+            DecisionNotes notes) {
+        var rules = new Assessor(Advisor.shipped());
+        Optional<TodayColumn> today = findings.map(found -> TodayColumn.of(
+                        new ClusterAssessment(CurrentCluster.of(found.environment(), Optional.empty(), rules), rules),
+                        List.of()))
+                .orElseGet(() -> TodayColumn.of(scenario, rules));
+        return DecisionReport.write(scenario, designs, selected, proof, thresholds, findings, today, notes, Proof.SEED);
     }
 
     private static Report workshop() {

@@ -77,7 +77,7 @@ class VerdictConditionsTest {
 
         assertThat(design.hasPool()).isTrue();
         assertThat(String.join(" ", VerdictConditions.of(design).prerequisiteTexts())
-                        .contains("off the local drives"))
+                        .contains("temporary storage"))
                 .isEqualTo(emptied);
     }
 

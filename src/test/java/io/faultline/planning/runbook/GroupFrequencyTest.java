@@ -83,7 +83,7 @@ class GroupFrequencyTest {
         assertThat(design.conditions())
                 .extracting(DesignCondition::text)
                 .containsSubsequence(
-                        "Set the replication frequency to 30 s.", "Keep Other VMs at a frequency of 5 min.");
+                        "Set the replication frequency to 30 s for Orders.", "Keep Other VMs at a frequency of 5 min.");
         assertThat(AssessmentJson.design(design).get("requirements"))
                 .extracting(
                         requirement -> requirement.get("replicationFrequency").asString())

@@ -6,8 +6,8 @@ import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.result.Assessment;
 import io.faultline.testing.SharedAssessments;
 import java.util.List;
@@ -49,7 +49,7 @@ class RecoveryCaveatsTest {
     }
 
     private static String signedPart(Assessment assessment) {
-        String text = ReportMarkdown.write(DecisionReport.write(
+        String text = ReportMarkdown.write(TestReports.write(
                 assessment.scenario(),
                 List.of(assessment.recommended()),
                 0,

@@ -14,8 +14,8 @@ import io.faultline.planning.environment.CoverageInventory;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
@@ -73,7 +73,7 @@ class VerdictCoverageTest {
         assertThat(design.notCovered()).containsExactly("site failure (3 VMs)", "data corruption");
         assertThat(design.coverage().briefNames()).isEqualTo("NODE1, NODE2 and RAW1");
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
-        String record = ReportMarkdown.write(DecisionReport.write(
+        String record = ReportMarkdown.write(TestReports.write(
                 assessment.scenario(),
                 List.of(design),
                 0,

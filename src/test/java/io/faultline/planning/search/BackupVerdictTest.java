@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
@@ -35,7 +35,7 @@ class BackupVerdictTest {
         DesignResult design = assessment.recommended();
         String summary = AdviceSummary.write(assessment).replaceAll("\\s+", " ");
         var json = AssessmentJson.of(assessment);
-        String record = ReportMarkdown.write(DecisionReport.write(
+        String record = ReportMarkdown.write(TestReports.write(
                 assessment.scenario(),
                 assessment.designs(),
                 0,

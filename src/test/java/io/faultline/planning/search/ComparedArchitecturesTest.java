@@ -148,7 +148,7 @@ class ComparedArchitecturesTest {
 
     private static List<String> cards(Assessment assessment, int selected) {
         List<DesignResult> designs = assessment.allDesigns();
-        return ComparedDesigns.of(designs, selected, false).cards().stream()
+        return ComparedDesigns.of(designs, selected, false).columns().stream()
                 .map(index -> designs.get(index).label())
                 .toList();
     }

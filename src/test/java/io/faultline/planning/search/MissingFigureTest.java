@@ -11,8 +11,8 @@ import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.assessment.purchase.PurchaseList;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.Assessment;
@@ -90,7 +90,7 @@ class MissingFigureTest {
     void theSignedPagesOfTheRecordStateTheLimit() {
         Assessment assessment = assess(REPLICA, PAIR + "hosts: 2, vmCount: 6, storageNetwork: 1Gbit/s");
 
-        var report = DecisionReport.write(
+        var report = TestReports.write(
                 assessment.scenario(),
                 assessment.designs(),
                 0,

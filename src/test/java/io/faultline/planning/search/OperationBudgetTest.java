@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.advisor.Advisor;
 import io.faultline.planning.report.AdviceSummary;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportText;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.report.json.AssessmentJson;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
@@ -52,7 +52,7 @@ class OperationBudgetTest {
         assertThat(List.of(
                         AdviceSummary.write(assessment),
                         AssessmentJson.of(assessment).toString(),
-                        ReportText.write(DecisionReport.write(
+                        ReportText.write(TestReports.write(
                                 assessment.scenario(),
                                 assessment.allDesigns(),
                                 0,

@@ -10,7 +10,7 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Technology;
 import io.faultline.fabric.Witness;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -92,7 +92,7 @@ class PolicyVerdictTest {
                 "policy: { spareHosts: 1 }",
                 "off: [{ rule: DCU-001, reason: Idle test VMs, expires: " + expires + " }]");
         Assessment assessment = ASSESSOR.assess(scenario);
-        var report = DecisionReport.write(
+        var report = TestReports.write(
                 scenario, assessment.designs(), 0, Optional.empty(), List.of(), Optional.empty(), DecisionNotes.NONE);
 
         assertThat(assessment.recommended().state()).isEqualTo(state);

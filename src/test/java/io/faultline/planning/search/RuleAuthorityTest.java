@@ -17,8 +17,8 @@ import io.faultline.advisor.lint.RuleForm;
 import io.faultline.advisor.lint.RuleLint;
 import io.faultline.ledger.Facts;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportText;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -220,7 +220,7 @@ class RuleAuthorityTest {
     }
 
     static String recordOf(DesignResult design) {
-        return ReportText.write(DecisionReport.write(
+        return ReportText.write(TestReports.write(
                         design.design().scenario(),
                         List.of(design),
                         0,

@@ -5,8 +5,8 @@ import io.faultline.advisor.Scenario;
 import io.faultline.coordination.ChangeFeed;
 import io.faultline.lab.reader.LabLibrary;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.Report;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.testing.SharedAssessments;
 import io.faultline.workbench.BenchRoom;
@@ -64,7 +64,7 @@ public final class WorkshopServicesFixture {
     /// Freezes the record of the first design for a small scenario.
     public int decide(WorkshopId id, int revision, String reason) {
         var notes = new DecisionNotes("Plan", Optional.empty(), "", reason, "", Optional.empty(), List.of(), List.of());
-        Report report = DecisionReport.write(
+        Report report = TestReports.write(
                 Sample.SCENARIO, Sample.DESIGNS, 0, Optional.empty(), List.of(), Optional.empty(), notes);
         return facilitation.decide(id, revision, "Failover Clustering", DecisionNotes.NONE, _ -> report);
     }

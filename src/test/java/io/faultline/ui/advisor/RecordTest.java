@@ -52,7 +52,7 @@ class RecordTest extends BrowserlessTest {
                         "Decided by Ada, Grace on 3 December 2026.",
                         "Review on 15 June 2027.",
                         "```mermaid",
-                        "| Site failure | Hyper-V Replica | RPO 15 min, RTO 1 h |",
+                        "| Site failure | RPO 15 min, RTO 1 h | Hyper-V Replica: RPO",
                         "calculated, not simulated",
                         "## Objections",
                         "> Too late for us.",

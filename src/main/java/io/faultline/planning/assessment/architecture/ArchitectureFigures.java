@@ -178,7 +178,7 @@ public record ArchitectureFigures(Scenario given, CheckContext context) {
             case DATACENTER_LICENSE, STANDARD_LICENSE, APPLICATION_INSTANCE -> "licenses";
             case BACKUP -> "off-site backup";
             case PROJECT -> "project work";
-            case WITNESS, BOOT_DRIVE, SWITCH, CONVERSION_STORAGE -> "";
+            case WITNESS, BOOT_DRIVE, SWITCH, CONVERSION_STORAGE, OWN -> "";
         };
     }
 }

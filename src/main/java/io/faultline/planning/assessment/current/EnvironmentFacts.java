@@ -17,6 +17,7 @@ import static io.faultline.advisor.ScenarioField.WITNESS_KIND;
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.ProductLimits;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Told;
 import io.faultline.advisor.VmSettings.ReplicaHealth;
 import io.faultline.advisor.facts.CpuCapacity;
@@ -274,6 +275,11 @@ final class EnvironmentFacts {
 
     /// Returns whether the absence of replicas means that there are none.
     boolean isReplicationKnown() {
-        return isReplicationReported() || have.secondSite() == Told.NO;
+        boolean emptySite =
+                have.told(ScenarioField.SECOND_SITE_CAPACITY) == Told.NO && !have.has(ScenarioField.SECOND_SITE_HOSTS);
+        return isReplicationReported()
+                || have.secondSite() == Told.NO
+                || emptySite
+                || have.told(ScenarioField.COPIED_DISKS) == Told.NO;
     }
 }

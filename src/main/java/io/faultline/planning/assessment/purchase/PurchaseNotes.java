@@ -91,7 +91,7 @@ final class PurchaseNotes {
                 && today.told(ScenarioField.SHARED_STORAGE) == Told.NO
                 && today.told(ScenarioField.ONE_CLUSTER) == Told.NO) {
             add(
-                    "Move the VMs off the local drives while the pool is created.",
+                    "Provide temporary storage for the VMs while the pool is created.",
                     "Provide temporary storage for the VMs: Storage Spaces Direct claims only empty drives. It is not on the bill.");
         }
     }

@@ -100,7 +100,7 @@ public final class PurchaseOrder {
             case AZURE_PROTECTION -> Map.of(Measure.AZURE_VMS, count);
             case MEMORY -> Map.of(Measure.MEMORY_GB, count);
             case BACKUP -> Map.of(Measure.BACKUP_SERVICES, count);
-            case WITNESS, BOOT_DRIVE, SWITCH, CONVERSION_STORAGE, AZURE_RESOURCES -> Map.of();
+            case WITNESS, BOOT_DRIVE, SWITCH, CONVERSION_STORAGE, AZURE_RESOURCES, OWN -> Map.of();
         };
     }
 

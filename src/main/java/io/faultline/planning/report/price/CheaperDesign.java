@@ -83,13 +83,6 @@ public record CheaperDesign(
                 + " Compared with " + reference.name() + ", it " + costs();
     }
 
-    /// Names the design and the difference in one line, for a screen that offers [#sentence()] on request.
-    public String summary() {
-        return design.name() + (design.finalState() == VerdictState.MET_IF ? " can meet" : " meets")
-                + " every requirement" + design.coverage().qualifier() + " and " + difference()
-                + (saving(BillOfMaterials::toConfirm).signum() < 0 ? ", without the licenses to confirm." : ".");
-    }
-
     private String difference() {
         String once = difference(oneTimeSaving()) + " to buy";
         String monthly = difference(monthlySaving()) + " per " + bill.period();

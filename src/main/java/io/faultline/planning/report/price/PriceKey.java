@@ -34,6 +34,9 @@ public record PriceKey(String name, boolean specific) {
         price.ifPresent(value ->
                 changed.put(name, new BigDecimal(value.stripTrailingZeros().toPlainString())));
         return scenario.withPrices(new UnitPrices(
-                prices.currency(), specific ? prices.amounts() : changed, specific ? changed : prices.items()));
+                prices.currency(),
+                specific ? prices.amounts() : changed,
+                specific ? changed : prices.items(),
+                prices.lines()));
     }
 }

@@ -39,7 +39,7 @@ public record PriceList(List<DesignResult> designs, UnitPrices prices) {
 
     private BillOfMaterials allItems() {
         List<BillLine> lines = designs.stream()
-                .flatMap(design -> design.bill().lines().stream())
+                .flatMap(design -> BillOfMaterials.of(design, prices).items().stream())
                 .toList();
         return BillOfMaterials.of("", prices, lines, "", List.of());
     }
@@ -48,7 +48,7 @@ public record PriceList(List<DesignResult> designs, UnitPrices prices) {
     public String quantities(PriceRow row) {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (DesignResult design : designs) {
-            List<BillLine> lines = design.bill().lines().stream()
+            List<BillLine> lines = BillOfMaterials.of(design, prices).items().stream()
                     .filter(line -> PriceKey.of(line).equals(row.key()))
                     .toList();
             if (!lines.isEmpty()) {

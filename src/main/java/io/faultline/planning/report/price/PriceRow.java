@@ -66,6 +66,9 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
 
     /// Names what a price mostly depends on.
     public static String shortName(BillLine item) {
+        if (item.kind() == PurchaseKind.OWN) {
+            return item.name();
+        }
         BillLine.Sizes sizes = item.sizes();
         String detail = switch (item.kind()) {
             case PROJECT, APPLICATION_INSTANCE, PROCESSOR -> ": " + item.specification();
@@ -122,7 +125,7 @@ public record PriceRow(PriceKey key, String name, BillOfMaterials part) {
 
     /// Returns the remarks beside the name; may be empty.
     public String remarks(boolean withSites) {
-        return Stream.of(withSites ? sites() : "", period(), omission())
+        return Stream.of(withSites && first(part).kind() != PurchaseKind.OWN ? sites() : "", period(), omission())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }

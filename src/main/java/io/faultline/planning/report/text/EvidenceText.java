@@ -4,6 +4,7 @@ import io.faultline.advisor.Advice;
 import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.DesignAssumptions;
@@ -71,13 +72,11 @@ public final class EvidenceText {
         return notChecked.stream().map(Check::summary).distinct().collect(Collectors.joining("; "));
     }
 
-    /// Returns `Cores per host (hostCores)` for each value that a check depends on and the scenario leaves out.
-    public static List<String> missingValues(DesignResult design) {
+    /// Returns the values that a check depends on and the scenario leaves out.
+    public static Stream<ScenarioField<?>> missingValues(DesignResult design) {
         return design.requirements().stream()
-                .flatMap(verdict -> new DesignAssumptions(design).missingFields(verdict).stream())
-                .map(field -> field.label() + " (" + field.key() + ")")
-                .distinct()
-                .toList();
+                .<ScenarioField<?>>flatMap(verdict -> new DesignAssumptions(design).missingFields(verdict).stream())
+                .distinct();
     }
 
     /// Returns ` (DME-002, DCU-001)`.

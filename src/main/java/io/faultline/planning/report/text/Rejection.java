@@ -49,10 +49,11 @@ public record Rejection(String options, String reason) {
                 .toList();
     }
 
-    /// The reader must also see that a rejected design is cheaper.
+    /// The reader must also see that a rejected design is cheaper, unless it misses a requirement.
     private static String costs(List<RejectedOption> alike, DesignResult chosen, UnitPrices prices) {
         return alike.stream()
                 .flatMap(option -> option.design().stream())
+                .filter(other -> other.failed().isEmpty())
                 .flatMap(other -> CheaperDesign.of(other, chosen, prices)
                         .or(() -> CheaperDesign.of(chosen, other, prices).map(CheaperDesign::reversed))
                         .map(pair -> " " + (alike.size() == 1 ? "This option" : other.name()) + " " + pair.costs())

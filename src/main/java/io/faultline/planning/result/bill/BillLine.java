@@ -79,6 +79,12 @@ public record BillLine(
         return new BillLine(kind, site, quantity, Math.max(1, quantity), sizes, text, note, "", flags, name);
     }
 
+    public static BillLine of(UnitPrices.OwnLine own) {
+        BillLine line = of(PurchaseKind.OWN, Site.PRIMARY, own.quantity(), Sizes.NONE, own.name(), "")
+                .withPricedAs(own.itemKey());
+        return own.monthly() ? line.with(Flag.RECURRING) : line;
+    }
+
     public BillLine withQuantity(long count) {
         return new BillLine(kind, site, count, ranked, sizes, specification, note, priceHint, flags, pricedAs);
     }
@@ -128,6 +134,9 @@ public record BillLine(
 
     /// Returns the title, or a more exact name where one kind covers different things.
     public String name() {
+        if (kind == PurchaseKind.OWN) {
+            return specification;
+        }
         if (kind == PurchaseKind.WITNESS) {
             return site == Site.AZURE ? "Cloud witness" : "Quorum witness";
         }
@@ -139,6 +148,7 @@ public record BillLine(
         return switch (kind) {
             case AZURE_PROTECTION, AZURE_ADOPTION -> Site.AZURE.title();
             case BACKUP -> "Off-site";
+            case OWN -> "–";
             default -> site.title();
         };
     }

@@ -27,7 +27,9 @@ public enum PurchaseKind {
     AZURE_RESOURCES("Azure storage and compute", "estimate", "", "Site Recovery"),
     BACKUP("Off-site backup", "service", "", "off-site backup"),
     PROJECT("Project work", "project", "", "project work"),
-    WITNESS("Witness", "witness", "witness", "witness");
+    WITNESS("Witness", "witness", "witness", "witness"),
+    /// A line that the user has added to every bill.
+    OWN("Own line", "unit", "", "");
 
     private final String title;
     private final String unit;

@@ -32,6 +32,16 @@ public enum FailedPart {
         return title;
     }
 
+    /// Returns the failure that a requirement is about; [#NONE] for planned work.
+    public static FailedPart of(Need need) {
+        return switch (need) {
+            case UNPLANNED_HOST_FAILURE -> FailedPart.HOST;
+            case SITE_DISASTER -> FailedPart.SITE;
+            case NO_EXTERNAL_SAN -> FailedPart.STORAGE;
+            case PLANNED_HOST_MAINTENANCE, STORAGE_MOVE_WITHOUT_DOWNTIME, PLANNED_SITE_MOVE -> FailedPart.NONE;
+        };
+    }
+
     /// Returns the requirement that sets targets for this failure, if a scenario can state one.
     public Optional<Need> need() {
         return switch (this) {

@@ -1,25 +1,16 @@
 package io.faultline.planning.result.diagram;
 
-import io.faultline.advisor.Need;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.Location;
-import io.faultline.planning.result.verdict.VerdictState;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-/// What a card says about the selected failure: its [FailureImpact], beside the targets if any are set.
+/// What a failure does to the VMs of a design, whatever is required of it.
 ///
-/// @param failed  whether VMs stay down, or the requirement is not met
+/// @param failed  whether VMs stay down, other than those that are exempt from the requirement
 /// @param text    what happens to the VMs, such as `23 of 92 VMs restart`
-/// @param figures empty if there are neither times nor targets to show
 /// @param details sentences about the failed component, the VMs that stay down and what is calculated
-public record FailureOutcome(
-        boolean failed, String text, Source source, Optional<FailureFigures> figures, List<String> details) {
-
+public record FailureOutcome(boolean failed, String text, Source source, List<String> details) {
     /// Where the outcome comes from.
     public enum Source {
         /// Nothing fails.
@@ -42,52 +33,26 @@ public record FailureOutcome(
     }
 
     public static FailureOutcome of(DesignResult result, FailedPart part) {
-        if (part == FailedPart.NONE) {
-            return plannedWork(result);
+        if (part == FailedPart.NONE || !part.existsIn(result)) {
+            return new FailureOutcome(false, withoutFailure(part), Source.NONE, List.of());
         }
-        if (!part.existsIn(result)) {
-            return withoutFailure(false, "This design has no " + (part == FailedPart.WITNESS ? "witness" : "WAN link"));
-        }
-        List<RequirementSummary> required = part.need()
-                .flatMap(result::requirement)
-                .map(summary -> summary.byWorkload(result))
-                .orElse(List.of());
         FailureImpact impact = part.kind().flatMap(result::impact).orElse(null);
         if (impact == null) {
-            return new FailureOutcome(
-                    false, "Simulating…", Source.PENDING, FailureFigures.calculated(required), List.of());
+            return new FailureOutcome(false, "Simulating…", Source.PENDING, List.of());
         }
         if (impact.basis() == FailureImpact.Basis.UNAVAILABLE) {
-            return new FailureOutcome(
-                    false,
-                    "Not simulated",
-                    Source.UNAVAILABLE,
-                    FailureFigures.calculated(required),
-                    List.of(impact.reason()));
-        }
-        var figures = FailureFigures.of(impact, required);
-        if (required.isEmpty()) {
-            figures = figures.atLeast(new UntargetedRecovery(result, impact));
+            return new FailureOutcome(false, "Not simulated", Source.UNAVAILABLE, List.of(impact.reason()));
         }
         var text = new ImpactText(result, impact);
         return new FailureOutcome(
-                impact.count(Location.NOWHERE) > 0 || figures.isMissed(),
+                impact.count(Location.NOWHERE) > 0 && !text.onlyVmsWithoutTargetStayDown(),
                 text.outcome(),
                 impact.basis() == FailureImpact.Basis.SIMULATED ? Source.SIMULATED : Source.CALCULATED,
-                Optional.of(figures),
                 text.details());
     }
 
-    private static FailureOutcome plannedWork(DesignResult result) {
-        return Stream.of(Need.PLANNED_HOST_MAINTENANCE, Need.STORAGE_MOVE_WITHOUT_DOWNTIME, Need.PLANNED_SITE_MOVE)
-                .flatMap(need -> result.requirement(need).stream())
-                .max(Comparator.comparing(RequirementSummary::state))
-                .map(required -> withoutFailure(
-                        required.state() == VerdictState.NOT_MET, required.title() + ": " + required.figure()))
-                .orElse(withoutFailure(false, "Normal operation"));
-    }
-
-    private static FailureOutcome withoutFailure(boolean failed, String text) {
-        return new FailureOutcome(failed, text, Source.NONE, Optional.empty(), List.of());
+    /// Returns the text for normal operation, or for a part that does not exist.
+    public static String withoutFailure(FailedPart part) {
+        return part == FailedPart.NONE ? "Normal operation" : part == FailedPart.WITNESS ? "No witness" : "No WAN link";
     }
 }

@@ -56,6 +56,13 @@ final class ImpactText {
         }
         if (phrases.isEmpty()) {
             phrases.add("All VMs keep running");
+        } else if ((impact.failure().kind() == SingleFailure.Kind.HOST
+                        || impact.failure().kind() == SingleFailure.Kind.SITE)
+                && isCounted()
+                && impact.stopped().size() < impact.runningVms()
+                && count(Location.NOWHERE) == 0) {
+            // "2 of 4 VMs restart" alone reads as if the others did not.
+            phrases.add("the rest run on");
         }
         if (impact.failure().kind() == SingleFailure.Kind.WAN_LINK
                 && design.topology().stretched()) {
@@ -90,7 +97,7 @@ final class ImpactText {
     }
 
     /// Beside the targets of other groups, VMs that need no site recovery would look like a missed requirement.
-    private boolean onlyVmsWithoutTargetStayDown() {
+    boolean onlyVmsWithoutTargetStayDown() {
         List<String> required = requirements.stream()
                 .filter(verdict -> verdict.need() == Need.SITE_DISASTER)
                 .map(RequirementVerdict::workload)

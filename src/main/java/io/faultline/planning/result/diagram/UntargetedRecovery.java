@@ -13,6 +13,7 @@ import io.faultline.planning.result.failure.SingleFailure;
 import io.faultline.planning.result.verdict.RecoveryEstimate.Phase;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RequirementVerdict;
+import io.faultline.planning.result.verdict.VerdictText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,10 +26,25 @@ import org.jspecify.annotations.NullMarked;
 /// Calculates the worst case of a failure without a requirement, because its simulation starts all VMs at once and
 /// strikes at one moment. A failover to another site has the same figures whichever failure causes it.
 @NullMarked
-record UntargetedRecovery(DesignResult result, FailureImpact impact) {
+public record UntargetedRecovery(DesignResult result, FailureImpact impact) {
+    /// Returns the worse of the simulated and the calculated data loss; empty if no VM returns, or it is not known.
+    public Optional<RecoveryFigure> rpo() {
+        return worst(impact.dataLoss(), dataLoss());
+    }
+
+    /// Returns the same for the downtime.
+    public Optional<RecoveryFigure> rto() {
+        return worst(impact.downtime(), downtime());
+    }
+
+    private static Optional<RecoveryFigure> worst(Optional<Duration> simulated, Optional<Duration> calculated) {
+        return simulated
+                .map(time -> Collections.max(List.of(time, calculated.orElse(time))))
+                .map(time -> new RecoveryFigure(VerdictText.roundUp(time), Optional.empty(), true));
+    }
 
     /// Returns the most that the replicas can lose; empty if no VM changes its site.
-    Optional<Duration> dataLoss() {
+    private Optional<Duration> dataLoss() {
         return siteFailovers()
                 .flatMap(verdict -> verdict.rpo().stream())
                 .map(RecoveryFigure::value)
@@ -36,7 +52,7 @@ record UntargetedRecovery(DesignResult result, FailureImpact impact) {
     }
 
     /// Returns the longest downtime with its boot batches; empty if no VM starts in the simulation.
-    Optional<Duration> downtime() {
+    private Optional<Duration> downtime() {
         return impact.stopped().stream()
                 .filter(vm -> !vm.host().isEmpty())
                 .collect(Collectors.groupingBy(StoppedVm::host))

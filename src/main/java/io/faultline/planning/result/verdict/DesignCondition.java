@@ -65,6 +65,16 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         return optional ? " Recommended; no verdict depends on it." : "";
     }
 
+    /// Returns the condition with the groups that it concerns at the end of its short sentence.
+    public DesignCondition forGroups(List<String> names) {
+        return new DesignCondition(
+                kind,
+                text.substring(0, text.length() - 1) + " for " + Phrases.shortList(names) + ".",
+                detail,
+                rule,
+                fields);
+    }
+
     /// Returns the condition with a clause after its short sentence.
     public DesignCondition withReason(String clause) {
         return new DesignCondition(

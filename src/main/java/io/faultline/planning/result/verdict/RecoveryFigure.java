@@ -34,7 +34,7 @@ public record RecoveryFigure(Duration value, Optional<Duration> target, boolean 
         if (value.compareTo(Duration.ofMinutes(1)) <= 0) {
             return Duration.ofSeconds(10);
         }
-        if (value.compareTo(Duration.ofMinutes(20)) <= 0) {
+        if (value.compareTo(Duration.ofHours(1)) <= 0) {
             return Duration.ofMinutes(1);
         }
         if (value.compareTo(LONGEST_IN_MINUTES) <= 0) {

@@ -105,20 +105,11 @@ public final class DesignSimulation {
     }
 
     private Optional<Need> openNeed(FailedPart part) {
-        return openNeeds.stream().filter(need -> partOf(need) == part).findFirst();
+        return openNeeds.stream().filter(need -> FailedPart.of(need) == part).findFirst();
     }
 
     private Optional<Kind> openKind(FailedPart part) {
         return part.kind().filter(openKinds::contains);
-    }
-
-    private static FailedPart partOf(Need need) {
-        return switch (need) {
-            case UNPLANNED_HOST_FAILURE -> FailedPart.HOST;
-            case SITE_DISASTER -> FailedPart.SITE;
-            case NO_EXTERNAL_SAN -> FailedPart.STORAGE;
-            case PLANNED_HOST_MAINTENANCE, STORAGE_MOVE_WITHOUT_DOWNTIME, PLANNED_SITE_MOVE -> FailedPart.NONE;
-        };
     }
 
     private void runSeeded(Need need) {
@@ -128,7 +119,7 @@ public final class DesignSimulation {
         proof.next(need, this::add);
         if (proof.isFinished(need)) {
             openNeeds.remove(need);
-            partOf(need).kind().filter(runs::containsKey).ifPresent(this::finishWithWorstRun);
+            FailedPart.of(need).kind().filter(runs::containsKey).ifPresent(this::finishWithWorstRun);
         }
     }
 

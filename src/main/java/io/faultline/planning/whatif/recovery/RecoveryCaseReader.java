@@ -1,18 +1,13 @@
 package io.faultline.planning.whatif.recovery;
 
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.BOOT;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.CHANGES;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.CONCURRENT_STARTS;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.DATA;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.DECISION;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.FAILOVER;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.FREQUENCY;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.HOST_RTO;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.HOST_VMS;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.LINK;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.PEAK;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.PEAK_DURATION;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.RESILIENCY_PERIOD;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.RPO;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.SITE_RTO;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.SITE_VMS;
@@ -69,7 +64,7 @@ final class RecoveryCaseReader {
         put(
                 ScenarioField.WRITES,
                 rate(PEAK, quantity(PEAK, FieldType.WRITE_RATE, "15 MB/s").filter(rate -> rate > 0)));
-        put(ScenarioField.PEAK_DURATION, time(PEAK_DURATION, ScenarioField.PEAK_DURATION.type(), "30 min"));
+        put(ScenarioField.PEAK_DURATION, readBounded(PEAK_DURATION, ScenarioField.PEAK_DURATION.type(), "30 min"));
         put(
                 ScenarioField.BETWEEN_SITES,
                 require(
@@ -79,12 +74,8 @@ final class RecoveryCaseReader {
                         "is out of range (1 Kbit/s to 10 Tbit/s).",
                         "Check the value and its unit."));
         put(ScenarioField.REPLICATION_FREQUENCY, parse(FREQUENCY, RecoveryCaseReader::frequency));
-        put(ScenarioField.DECISION, time(DECISION, FieldType.DURATION, "15 min"));
-        put(ScenarioField.FAILOVER_TIME, time(FAILOVER, FieldType.DURATION, "1 min"));
-        put(ScenarioField.GUEST_BOOT, time(BOOT, FieldType.DURATION, "45 s"));
-        put(ScenarioField.RESILIENCY_PERIOD, time(RESILIENCY_PERIOD, ScenarioField.RESILIENCY_PERIOD.type(), "240 s"));
+        RecoveryOptions.SETTINGS.forEach(this::readSetting);
         FieldType<Integer> vms = ScenarioField.CONCURRENT_VM_STARTS.type();
-        put(ScenarioField.CONCURRENT_VM_STARTS, quantity(CONCURRENT_STARTS, vms, "20"));
         try {
             put(ScenarioField.WINDOWS, WINDOWS.readChoice(values).flatMap(ScenarioField.WINDOWS.type()::parse));
         } catch (ProblemException invalid) {
@@ -99,9 +90,9 @@ final class RecoveryCaseReader {
                         "Enter a higher peak, or leave it out."));
         var entered = new RecoveryCase(
                 stated,
-                time(RPO, FieldType.DURATION, "30 min"),
-                time(SITE_RTO, FieldType.DURATION, "30 min"),
-                time(HOST_RTO, FieldType.DURATION, "10 min"),
+                readBounded(RPO, FieldType.DURATION, "30 min"),
+                readBounded(SITE_RTO, FieldType.DURATION, "30 min"),
+                readBounded(HOST_RTO, FieldType.DURATION, "10 min"),
                 quantity(HOST_VMS, vms, "40"),
                 quantity(SITE_VMS, vms, "40"),
                 Optional.empty());
@@ -155,11 +146,16 @@ final class RecoveryCaseReader {
                 "Check the value and its unit, or leave it out.");
     }
 
-    private Optional<Duration> time(WhatIfOption option, FieldType<Duration> type, String example) {
+    private <T> void readSetting(RecoveryOptions.Setting<T> setting) {
+        put(setting.field(), readBounded(setting.option(), setting.field().type(), setting.example()));
+    }
+
+    /// Reads a figure, and refuses a time of more than a year.
+    private <T> Optional<T> readBounded(WhatIfOption option, FieldType<T> type, String example) {
         return require(
                 option,
                 quantity(option, type, example),
-                time -> time.compareTo(LONGEST_TIME) <= 0,
+                value -> !(value instanceof Duration time) || time.compareTo(LONGEST_TIME) <= 0,
                 "is longer than a year.",
                 "Check the value and its unit.");
     }

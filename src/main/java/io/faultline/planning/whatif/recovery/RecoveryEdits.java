@@ -57,12 +57,8 @@ final class RecoveryEdits {
         target(RecoveryOptions.RPO, RecoveryCase::rpo, Need.SITE_DISASTER, true);
         target(RecoveryOptions.SITE_RTO, RecoveryCase::siteRto, Need.SITE_DISASTER, false);
         target(RecoveryOptions.HOST_RTO, RecoveryCase::hostRto, Need.UNPLANNED_HOST_FAILURE, false);
-        field(RecoveryOptions.DECISION, ScenarioField.DECISION);
-        field(RecoveryOptions.FAILOVER, ScenarioField.FAILOVER_TIME);
-        field(RecoveryOptions.BOOT, ScenarioField.GUEST_BOOT);
+        RecoveryOptions.SETTINGS.forEach(setting -> field(setting.option(), setting.field()));
         field(RecoveryOptions.WINDOWS, ScenarioField.WINDOWS);
-        field(RecoveryOptions.RESILIENCY_PERIOD, ScenarioField.RESILIENCY_PERIOD);
-        field(RecoveryOptions.CONCURRENT_STARTS, ScenarioField.CONCURRENT_VM_STARTS);
         if (!before.hostVms().equals(after.hostVms())) {
             skipped.add(RecoveryOptions.HOST_VMS.label());
         }

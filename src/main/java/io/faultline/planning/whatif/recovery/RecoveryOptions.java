@@ -82,5 +82,18 @@ public final class RecoveryOptions {
                     MORE.stream())
             .toList();
 
+    /// The options that are a value of the scenario as it is. They are read, filled in and copied back by their field.
+    static final List<Setting<?>> SETTINGS = List.of(
+            new Setting<>(DECISION, ScenarioField.DECISION, "15 min"),
+            new Setting<>(FAILOVER, ScenarioField.FAILOVER_TIME, "1 min"),
+            new Setting<>(BOOT, ScenarioField.GUEST_BOOT, "45 s"),
+            new Setting<>(RESILIENCY_PERIOD, ScenarioField.RESILIENCY_PERIOD, "240 s"),
+            new Setting<>(CONCURRENT_STARTS, ScenarioField.CONCURRENT_VM_STARTS, "20"));
+
+    /// An option and its field.
+    ///
+    /// @param example a valid entry, for error messages
+    record Setting<T>(WhatIfOption option, ScenarioField<T> field, String example) {}
+
     private RecoveryOptions() {}
 }

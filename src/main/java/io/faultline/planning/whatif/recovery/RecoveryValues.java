@@ -1,10 +1,7 @@
 package io.faultline.planning.whatif.recovery;
 
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.BOOT;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.CHANGES;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.CONCURRENT_STARTS;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.DATA;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.DECISION;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.FAILOVER;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.FREQUENCY;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.HOST_RTO;
@@ -12,7 +9,6 @@ import static io.faultline.planning.whatif.recovery.RecoveryOptions.HOST_VMS;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.LINK;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.PEAK;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.PEAK_DURATION;
-import static io.faultline.planning.whatif.recovery.RecoveryOptions.RESILIENCY_PERIOD;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.RPO;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.SITE_RTO;
 import static io.faultline.planning.whatif.recovery.RecoveryOptions.SITE_VMS;
@@ -198,12 +194,14 @@ final class RecoveryValues {
     }
 
     private void putTimes(Holdings have) {
-        putTime(DECISION, have.get(ScenarioField.DECISION));
-        putTime(FAILOVER, have.get(ScenarioField.FAILOVER_TIME));
-        putTime(BOOT, have.get(ScenarioField.GUEST_BOOT));
-        putTime(RESILIENCY_PERIOD, have.get(ScenarioField.RESILIENCY_PERIOD));
+        for (RecoveryOptions.Setting<?> setting : RecoveryOptions.SETTINGS) {
+            if (have.get(setting.field()).orElse(null) instanceof Duration time) {
+                putTime(setting.option(), Optional.of(time));
+            } else {
+                put(setting.option(), have.get(setting.field()), String::valueOf);
+            }
+        }
         put(WINDOWS, have.get(ScenarioField.WINDOWS), String::valueOf);
-        put(CONCURRENT_STARTS, have.get(ScenarioField.CONCURRENT_VM_STARTS), String::valueOf);
     }
 
     private void putReplication(Optional<Long> data, Optional<Long> average, Optional<Long> peak, Optional<Long> link) {

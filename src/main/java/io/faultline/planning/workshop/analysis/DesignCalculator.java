@@ -2,9 +2,7 @@ package io.faultline.planning.workshop.analysis;
 
 import io.faultline.advisor.Advisor;
 import io.faultline.planning.assessment.compliance.ComplianceBuilder;
-import io.faultline.planning.assessment.current.CurrentCluster;
 import io.faultline.planning.assessment.current.CurrentCompliance;
-import io.faultline.planning.assessment.current.OverviewBuilder;
 import io.faultline.planning.environment.InventoryClusters;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.ComplianceState;
@@ -13,7 +11,6 @@ import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.search.Assessor;
-import io.faultline.planning.status.ClusterAssessment;
 import io.faultline.planning.workshop.InventoryReplacement;
 import io.faultline.planning.workshop.WorkshopInputs;
 import java.util.ArrayList;
@@ -21,7 +18,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,20 +33,6 @@ public record DesignCalculator(Advisor advisor, ScenarioAnalyses analyses) {
     /// Returns the designs for the selected cluster.
     public WorkshopDesigns designs(WorkshopInputs inputs, CalculationProgress progress) {
         return WorkshopDesigns.of(inputs, advisor, analyses, progress);
-    }
-
-    /// Checks the environment as it is, which takes a few runs of the design rules and needs no requirements.
-    ///
-    /// @return empty if the inventory is invalid
-    public Optional<TodayAssessment> today(WorkshopInputs inputs) {
-        var rules = new Assessor(advisor);
-        return inputs.inventory()
-                .map(inventory -> inputs.environment()
-                        .map(environment -> CurrentCluster.of(
-                                environment, InventoryClusters.of(inventory).volumeBytes(inputs.cluster()), rules)))
-                .orElseGet(() -> Optional.of(CurrentCluster.of(inputs.scenario(), rules)))
-                .map(cluster ->
-                        new TodayAssessment(new ClusterAssessment(cluster, rules), new OverviewBuilder(cluster)));
     }
 
     /// Returns whether the policy, or a custom rule, sets any limit.

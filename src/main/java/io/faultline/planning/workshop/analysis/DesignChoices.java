@@ -163,8 +163,13 @@ public final class DesignChoices {
         }
         return (key.isEmpty()
                         ? findByLabel(label)
-                        : findResized(DesignKey.parse(key), design -> label.startsWith(design.label() + ": ")))
+                        : findResized(DesignKey.parse(key), design -> isLabelOf(label, design)))
                 .map(labels::get);
+    }
+
+    /// Returns whether a stored label names a design at any size.
+    public static boolean isLabelOf(String label, DesignResult design) {
+        return label.startsWith(design.label() + ": ");
     }
 
     /// Returns how pages and records name a position. It is not marked while there are no designs to compare with.

@@ -11,6 +11,7 @@ import io.faultline.planning.report.Report;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.failure.FailureResult;
+import io.faultline.planning.simulation.Proof;
 import io.faultline.planning.workshop.Workshop;
 import io.faultline.source.ProblemException;
 import java.util.ArrayList;
@@ -99,7 +100,11 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                 Optional.ofNullable(progress.proofs().get(index)),
                 progress.thresholds().getOrDefault(index, List.of()),
                 findings,
-                notes);
+                TodayAssessment.of(designs.inputs(), analysis().advisor())
+                        .flatMap(today -> today.column(findings.map(EnvironmentFindings::currentFailures)
+                                .orElse(List.of()))),
+                notes,
+                Proof.SEED);
     }
 
     /// Returns the designs with the sweeps that the screens show too. A record waits only for that of its design.

@@ -15,6 +15,7 @@ import io.faultline.planning.search.ThresholdSearch;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.sweep.AnalysisSubject;
 import io.faultline.planning.simulation.sweep.DesignSimulation;
+import io.faultline.planning.status.TodayColumn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,6 +64,7 @@ public final class ScenarioAnalysis {
     private final Map<Integer, ThresholdSearch> searches = new HashMap<>();
     private volatile Progress progress = new Progress(Map.of(), Map.of(), Map.of(), 0);
     private volatile @Nullable List<DesignResult> calculated;
+    private @Nullable List<TodayColumn> today;
 
     public ScenarioAnalysis(Advisor advisor, Scenario scenario, WorkGate gate) {
         this.assessment = new SharedCalculation<>(gate);
@@ -88,6 +90,18 @@ public final class ScenarioAnalysis {
             AnalysisSubject subject = AnalysisSubject.current(environment, advisor);
             return new CurrentState(subject, SizingFigures.of(environment, new Assessor(advisor)));
         });
+    }
+
+    /// Returns the typed environment as a column of the record, which is written again with each entry.
+    public synchronized Optional<TodayColumn> today() {
+        if (today == null) {
+            today = TodayColumn.of(scenario, new Assessor(advisor)).stream().toList();
+        }
+        return today.stream().findFirst();
+    }
+
+    Advisor advisor() {
+        return advisor;
     }
 
     public Progress progress() {

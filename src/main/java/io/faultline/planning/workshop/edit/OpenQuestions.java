@@ -48,7 +48,7 @@ public final class OpenQuestions {
                                 .flatMap(other -> missing(other.questions(), other, assessed)),
                         missing(first.checks(CheckOutcome.NOT_CHECKED), first, assessed))
                 .flatMap(fields -> fields)
-                .filter(field -> !QuestionFields.OPTIONAL.contains(field) && !isForNewHosts(field, assessed))
+                .filter(field -> !field.isOptional() && !isForNewHosts(field, assessed))
                 .distinct()
                 .toList();
     }
@@ -58,7 +58,7 @@ public final class OpenQuestions {
     public static List<ScenarioField<?>> fieldsOf(Check check, DesignResult design, Scenario assessed) {
         List<ScenarioField<?>> missing =
                 missing(List.of(check), design, assessed).toList();
-        return check.result() == CheckOutcome.OPEN && QuestionFields.OPTIONAL.containsAll(missing)
+        return check.result() == CheckOutcome.OPEN && missing.stream().allMatch(ScenarioField::isOptional)
                 ? QuestionFields.relevant(QuestionFields.named(check), design, assessed)
                         .toList()
                 : missing;

@@ -8,6 +8,7 @@ import io.faultline.planning.report.Report;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.Threshold;
 import io.faultline.planning.simulation.DesignProof;
+import io.faultline.planning.simulation.Proof;
 import io.faultline.planning.workshop.analysis.DesignChoices;
 import io.faultline.planning.workshop.analysis.ScenarioAnalysis;
 import java.time.LocalDate;
@@ -90,7 +91,9 @@ public record DesignSelection(ScenarioAnalysis analysis, int index, Optional<Loc
                 proof(),
                 thresholds().orElse(List.of()),
                 Optional.empty(),
-                notes);
+                analysis.today(),
+                notes,
+                Proof.SEED);
     }
 
     Optional<String> aim() {

@@ -88,6 +88,16 @@ public final class DecisionForm extends Div {
                 .setAttribute("placeholder", "Revealed objections are added automatically. Enter any others here.");
     }
 
+    /// Clears the rationale and the objections if they are still those of some notes.
+    public void clearUnchanged(DecisionNotes notes) {
+        if (why.getValue().equals(notes.reason())) {
+            why.setValue("");
+        }
+        if (dissent.getValue().equals(notes.objections())) {
+            dissent.setValue("");
+        }
+    }
+
     public void focus() {
         why.getElement().executeJs("setTimeout(() => this.focus())");
     }

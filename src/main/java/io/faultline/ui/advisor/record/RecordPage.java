@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Aside;
 import com.vaadin.flow.component.html.Div;
 import io.faultline.planning.report.BillOfMaterials;
+import io.faultline.planning.report.Report;
 import io.faultline.planning.workshop.analysis.CardFocus;
 import io.faultline.planning.workshop.analysis.ScenarioAnalyses;
 import io.faultline.planning.workshop.link.Asking;
@@ -21,6 +22,7 @@ import io.faultline.ui.advisor.simulation.SimulationStatus;
 import io.faultline.ui.report.PrintButton;
 import io.faultline.ui.report.ReportArticle;
 import io.faultline.ui.report.SaveMarkdown;
+import io.faultline.ui.report.SaveWord;
 import io.faultline.ui.report.SaveWorkbook;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,6 +38,7 @@ public final class RecordPage extends Div {
 
     private final Revisited revisited;
     private final SaveMarkdown save;
+    private final SaveWord word;
     private final Aside beside = new Aside();
     private final Div sheet = Pieces.div("paper-ground");
 
@@ -58,7 +61,9 @@ public final class RecordPage extends Div {
             show();
         });
         revisited = new Revisited(() -> updateHandler.accept(record.decision()));
-        save = new SaveMarkdown(record.report());
+        Report report = record.report();
+        save = new SaveMarkdown(report);
+        word = new SaveWord(report);
         bill = new SaveWorkbook(BillOfMaterials.of(selection.design()));
         simulation = new SimulationStatus(job, new CardFocus(record.selection().index(), ""), this::progressed);
         addClassName("record");
@@ -74,6 +79,7 @@ public final class RecordPage extends Div {
                         "actions",
                         new PrintButton(),
                         PrintButton.withoutAppendix(),
+                        word,
                         save,
                         bill,
                         new ShareButton("record")),
@@ -156,6 +162,7 @@ public final class RecordPage extends Div {
         bill.getStyle().set("display", record.hasEarlierDesign() ? "none" : null);
         simulation.setVisible(!record.hasEarlierDesign());
         save.set(report, origin.isEmpty() ? "" : origin + address);
+        word.setReport(report);
         sheet.removeAll();
         sheet.add(new ReportArticle(report));
         Optional.ofNullable(UI.getCurrent())

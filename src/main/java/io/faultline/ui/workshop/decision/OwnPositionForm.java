@@ -3,6 +3,7 @@ package io.faultline.ui.workshop.decision;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.radiobutton.RadioButtonGroup;
 import com.vaadin.flow.component.textfield.TextArea;
+import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.workshop.Participation;
 import io.faultline.planning.workshop.Workshop;
 import io.faultline.planning.workshop.analysis.DesignChoices;
@@ -21,6 +22,7 @@ final class OwnPositionForm extends Div {
     private final RadioButtonGroup<String> design = new RadioButtonGroup<>("Design");
     private final TextArea reason = new TextArea("Your reason");
     private DesignChoices choices = DesignChoices.NONE;
+    private List<String> offered = List.of();
     private int revision;
 
     OwnPositionForm(FlowState state, Runnable close) {
@@ -75,12 +77,24 @@ final class OwnPositionForm extends Div {
                 .map(one -> "Your saved choice is no longer offered: " + choices.describe(one))
                 .orElse(designs.problem()));
         List<String> labels = choices.labels();
-        if (!labels.equals(previous.labels())) {
+        // The designs in the table of Options, and the one that the participant has chosen.
+        List<Integer> columns = state.summary().hasRequirements()
+                ? ComparedDesigns.of(state.summary().designs(), state.selectedIndex(), false)
+                        .columns()
+                : List.of();
+        Optional<String> own = chosen.or(() -> stored);
+        List<String> items = Stream.concat(
+                        labels.stream()
+                                .filter(label ->
+                                        columns.contains(labels.indexOf(label)) || own.equals(Optional.of(label))),
+                        Stream.of(DesignChoices.NONE_OF_THESE))
+                .toList();
+        if (!items.equals(offered)) {
+            offered = items;
             List<String> names = PositionsCard.designNames(state);
-            design.setItems(Stream.concat(labels.stream(), Stream.of(DesignChoices.NONE_OF_THESE))
-                    .toList());
+            design.setItems(items);
             design.setItemLabelGenerator(label -> labels.contains(label) ? names.get(labels.indexOf(label)) : label);
         }
-        chosen.or(() -> stored).ifPresentOrElse(design::setValue, design::clear);
+        own.ifPresentOrElse(design::setValue, design::clear);
     }
 }

@@ -35,7 +35,9 @@ final class PositionsCard extends Div {
                     all.setVisible(!workshop.participants().isEmpty() || workshop.revealed());
                     reveal.setVisible(all.isVisible() && state.canEdit() && !workshop.revealed());
                     show(lines, StatedPosition.summarize(positions(state)));
-                    int joined = workshop.participants().size();
+                    long joined = workshop.participants().stream()
+                            .filter(one -> one.hasAccess() || one.hasPosition())
+                            .count();
                     long taken = workshop.participants().stream()
                             .filter(Workshop.Participant::hasPosition)
                             .count();

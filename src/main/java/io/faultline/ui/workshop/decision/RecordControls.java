@@ -11,6 +11,7 @@ import io.faultline.planning.report.DecisionNotes;
 import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.report.Report;
 import io.faultline.planning.workshop.Workshop;
+import io.faultline.planning.workshop.analysis.DesignChoices;
 import io.faultline.planning.workshop.analysis.DesignRehearsal;
 import io.faultline.planning.workshop.analysis.RecordDraft;
 import io.faultline.planning.workshop.analysis.RecordWriter;
@@ -34,11 +35,13 @@ import java.util.function.Consumer;
 final class RecordControls extends Div {
 
     private final FlowState state;
+    private final DecisionNotes previous;
     private final DecisionForm form;
 
     RecordControls(FlowState state, BooleanSupplier pricesValid, BiConsumer<Component, Focusable<?>> showDocument) {
         this.state = state;
-        form = new DecisionForm(previousNotes(state), 2_000, _ -> {});
+        previous = previousNotes(state);
+        form = new DecisionForm(previous, 2_000, _ -> {});
         form.mentionPositions();
         state.workshop()
                 .filter(_ -> state.canEdit())
@@ -95,6 +98,18 @@ final class RecordControls extends Div {
                 .orElse(DecisionNotes.NONE);
     }
 
+    /// The rationale of the latest version does not explain another design. The same one may have been resized.
+    private void dropRationaleOfAnotherDesign() {
+        boolean same = state.workshop().stream()
+                .flatMap(workshop -> workshop.decisions().stream().limit(1))
+                .allMatch(decision -> state.selectedDesign()
+                        .filter(design -> DesignChoices.isLabelOf(decision.design(), design))
+                        .isPresent());
+        if (!same) {
+            form.clearUnchanged(previous);
+        }
+    }
+
     private DecisionNotes notes() {
         return form.notes(Optional.of(
                 LocalTimes.ofBrowser().local(state.services().clock().instant()).toLocalDate()));
@@ -111,6 +126,7 @@ final class RecordControls extends Div {
     }
 
     private void preview(Consumer<Report> show) {
+        dropRationaleOfAnotherDesign();
         var evidence = new EvidenceProgress(state);
         var dialog = new FlowDialog("Preview PDF", evidence);
         dialog.addOpenedChangeListener(_ -> evidence.stop());
@@ -128,6 +144,7 @@ final class RecordControls extends Div {
             UI.getCurrent().navigate(RecordView.class, QueryParameters.fromString(state.linkQuery()));
             return;
         }
+        dropRationaleOfAnotherDesign();
         var evidence = new EvidenceProgress(state);
         var effect = new Paragraph();
         state.observe(

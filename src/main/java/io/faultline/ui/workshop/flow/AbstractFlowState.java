@@ -23,8 +23,10 @@ import io.faultline.ui.advisor.simulation.CalculationStatus;
 import io.faultline.ui.advisor.simulation.SimulationStatus;
 import io.faultline.ui.workshop.ChangeListeners;
 import io.faultline.ui.workshop.WorkshopServices;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -43,6 +45,7 @@ abstract class AbstractFlowState implements FlowState {
     private Optional<SimulationStatus> status = Optional.empty();
     private DesignChoices choices = DesignChoices.NONE;
     private Optional<WorkshopInputs.Version> requested = Optional.empty();
+    private final Set<FlowStep> visited = EnumSet.noneOf(FlowStep.class);
     private int resultVersion;
     private boolean simulationStopped;
 
@@ -144,11 +147,19 @@ abstract class AbstractFlowState implements FlowState {
     }
 
     void enter(String entered) {
-        boolean leavesWhatIf = whatIf().isPresent() && !entered.equals(FlowStep.WHAT_IF);
+        // A facilitator may also have left the page by leaving the workshop.
+        boolean returns = canEdit() && selected().whatIf().isPresent() && entered.equals(FlowStep.OPTIONS.segment());
+        boolean leavesWhatIf = returns || (whatIf().isPresent() && !entered.equals(FlowStep.WHAT_IF));
         section = entered;
+        FlowStep.of(entered).ifPresent(visited::add);
         if (leavesWhatIf) {
             changeSelection(selection -> selection.withWhatIf(Optional.empty()));
         }
+    }
+
+    /// Returns whether a step has been shown since this page was opened.
+    final boolean hasVisited(FlowStep step) {
+        return visited.contains(step);
     }
 
     final boolean isOnOptions() {

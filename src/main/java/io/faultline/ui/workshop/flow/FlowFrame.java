@@ -92,11 +92,8 @@ public abstract class FlowFrame extends Div implements HasHead {
     }
 
     private void addMenuItems(FlowState state) {
-        if (state.canEdit()) {
-            menuItems.add(Controls.button(
-                    state.workshop().isPresent() ? "Workshop settings" : "Open or save",
-                    "",
-                    () -> new ScenarioDialog(state).open()));
+        if (state.canEdit() && state.workshop().isPresent()) {
+            menuItems.add(Controls.button("Workshop settings", "", () -> new ScenarioDialog(state).open()));
         }
         if (state.workshop().isEmpty() && state.services().visitor().teaches()) {
             Anchor assign = Pieces.in(new Anchor("", "Assign to a class"), "btn");

@@ -28,15 +28,21 @@ final class FlowHeader extends Div {
         stepper.setAriaLabel("Steps");
         Stream.of(FlowStep.values()).forEach(step -> stepper.add(link(state, step)));
         Div actions = Pieces.div("flow-row");
-        NativeButton examples = Controls.button("Examples", "quiet", settings);
+
         if (state.workshop().isEmpty()) {
-            actions.add(examples, new ShareButton("scenario", state::currentAddress));
+            actions.add(new ShareButton("scenario", state::currentAddress));
         } else if (state.canEdit()) {
             actions.add(savedStatus());
         } else {
             state.workshop()
                     .flatMap(Workshop::self)
                     .ifPresent(self -> actions.add(Pieces.span("flow-viewer", self.name())));
+        }
+        if (state.canEdit()) {
+            NativeButton file = Controls.button("File", "", () -> new FileMenu(state).open());
+            file.getElement().setAttribute("aria-haspopup", "dialog");
+            state.observe(this, () -> file.setVisible(state.whatIf().isEmpty()));
+            actions.add(file);
         }
         var manual = new ManualLink();
         actions.add(
@@ -48,7 +54,7 @@ final class FlowHeader extends Div {
         add(name, design, stepper, tabs, actions);
         state.observe(this, () -> {
             Optional<WhatIfSelection> whatIf = state.whatIf();
-            Stream.of(name, stepper, examples).forEach(part -> part.setVisible(whatIf.isEmpty()));
+            Stream.of(name, stepper).forEach(part -> part.setVisible(whatIf.isEmpty()));
             Stream.of(design, tabs).forEach(part -> part.setVisible(whatIf.isPresent()));
             design.setText(DesignWhatIfTabs.designName(state));
             whatIf.map(open -> "what-if#" + open.topic().manualAnchor())
@@ -68,6 +74,7 @@ final class FlowHeader extends Div {
         state.observe(link, () -> {
             int current = FlowStep.of(state.section()).map(FlowStep::number).orElse(0);
             link.setHref("/" + state.address(step));
+            link.setClassName("is-done", step.number() < current && state.hasVisited(step));
             link.getElement().setAttribute("aria-current", step.number() == current ? "step" : "false");
         });
         return link;

@@ -8,37 +8,27 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.textfield.TextField;
-import io.faultline.advisor.Scenario;
 import io.faultline.planning.workshop.Facilitation;
 import io.faultline.planning.workshop.link.Asking;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.advisor.form.OpenScenarioFile;
-import io.faultline.ui.advisor.form.SaveScenarioLink;
-import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.WorkshopContext;
 import io.faultline.units.Plural;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The name, the scenario file and, in the Advisor, the examples. A facilitator can also delete the workshop here.
+/// The name and, in the Advisor, the examples. A facilitator can also delete the workshop here.
 public final class ScenarioDialog extends FlowDialog {
 
     private final FlowState state;
-    private final ActionStatus status = new ActionStatus();
 
     ScenarioDialog(FlowState state) {
         super(state.workshop().isPresent() ? "Workshop settings" : "Scenario and examples");
         this.state = state;
-        var file = new OpenScenarioFile(this::load);
-        file.button().setVisible(state.inputs().inventory().isEmpty());
-        var save = new SaveScenarioLink(state.inputs().given());
-        state.observe(save, () -> save.setScenario(state.inputs().given()));
-        Div actions = Pieces.div("workshop-row", nameField(), new Div(file.button()), save);
-        add(actions, file.messages(), status);
+        Div actions = Pieces.div("workshop-row", nameField());
+        add(actions);
         state.context().ifPresentOrElse(context -> actions.add(deleteButton(context)), () -> {
-            actions.add(Pieces.in(new Anchor("/advisor?" + Asking.EDIT, "New scenario"), "btn"));
             Div cards = Pieces.div("flow-examples");
             Stream.of(Founding.values()).forEach(example -> cards.add(card(example)));
             wide().add(cards);
@@ -63,16 +53,6 @@ public final class ScenarioDialog extends FlowDialog {
             name.setInvalid(refusal.isPresent());
         });
         return name;
-    }
-
-    /// Stays open while there are warnings to read.
-    private void load(Scenario scenario, boolean hasWarnings) {
-        Optional<String> refusal = state.edit(_ -> scenario);
-        status.fail(refusal.orElse(""));
-        if (refusal.isEmpty()) {
-            state.select(0);
-            setOpened(hasWarnings);
-        }
     }
 
     private NativeButton deleteButton(WorkshopContext context) {

@@ -22,9 +22,9 @@ final class AddedOptions {
         this.state = state;
     }
 
-    /// Adds a card.
+    /// Adds a column.
     ///
-    /// @param replaced the index of the design whose card gives way; empty while there is room
+    /// @param replaced the index of the design whose column gives way; empty while there is room
     void add(StandardArchitecture architecture, Optional<Integer> replaced) {
         replaced.ifPresent(this::deselect);
         awaited = Optional.of(architecture);
@@ -56,7 +56,7 @@ final class AddedOptions {
     }
 
     /// Changes the scenario's target, and shows the reason if that is refused.
-    void editTarget(UnaryOperator<TargetHardware> change) {
+    private void editTarget(UnaryOperator<TargetHardware> change) {
         state.edit(scenario -> scenario.withTarget(change.apply(scenario.target())))
                 .ifPresent(refusal -> new FlowDialog("Not changed", new Paragraph(refusal)).open());
     }
@@ -69,5 +69,11 @@ final class AddedOptions {
 
     private static Stream<StandardArchitecture> without(TargetHardware target, StandardArchitecture architecture) {
         return target.compared().stream().filter(other -> other != architecture);
+    }
+
+    /// Withdraws the architecture that the scenario names.
+    void returnToRecommendation() {
+        state.select(0);
+        editTarget(target -> target.withArchitecture(Optional.empty()));
     }
 }

@@ -25,13 +25,13 @@ public final class ArchitectureDiagram extends Div {
     private final List<String> description = new ArrayList<>();
 
     public ArchitectureDiagram(DesignResult design) {
-        this(design, FailedPart.NONE);
+        this(DesignDiagram.of(design), DiagramState.of(design, FailedPart.NONE));
     }
 
-    /// Draws the design as the result of a failure leaves it. Until that is known, only the failed part is marked.
-    ArchitectureDiagram(DesignResult design, FailedPart part) {
-        diagram = DesignDiagram.of(design);
-        state = DiagramState.of(design, part);
+    /// Draws a design as a failure leaves it. Until the result is known, only the failed part is marked.
+    ArchitectureDiagram(DesignDiagram diagram, DiagramState state) {
+        this.diagram = diagram;
+        this.state = state;
         addPrimarySite(diagram.sites().getFirst());
         if (state.failed() == FailedPart.WAN_LINK) {
             names.add(Pieces.span("down", "Link down"));

@@ -24,7 +24,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
 import java.util.Optional;
 
-/// What the cards leave out: each single failure with its VMs and the runs that can be replayed.
+/// What the table leaves out: each single failure with its VMs and the runs that can be replayed.
 final class FailureDetails extends Div {
 
     private final FlowState state;
@@ -103,7 +103,7 @@ final class FailureDetails extends Div {
             runs.add(Controls.hint("The simulation of this design has not finished."));
             return;
         }
-        runs.add(Controls.hint("The worst case on a card is the worst of these runs and the calculation."));
+        runs.add(Controls.hint("The worst case in the table is the worst of these runs and the calculation."));
         for (RequirementSummary result : state.selectedDesign().orElseThrow().byNeed()) {
             boolean simulated = result.verdicts().stream().anyMatch(RequirementVerdict::isSimulated);
             Div body = simulated

@@ -15,7 +15,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/// The designs and architectures that have no card, each with the reason why it is not recommended.
+/// The designs and architectures that have no column, each with the reason why it is not recommended.
 final class OtherOptionsList extends UnorderedList {
 
     private static final String NO_ADVANTAGE = "The first option has no advantage over it.";

@@ -14,6 +14,9 @@ public final class DesignComplianceDialog extends FlowDialog {
         var grid = new ComplianceGrid(
                 (_, row) -> LimitDialog.open(state, row, state.inputs().cluster()));
         state.observe(this, () -> grid.show(table(state.summary().designs())));
+        state.selectedDesign()
+                .flatMap(design -> ViolationLine.ofUnplanned(state, design))
+                .ifPresent(this::add);
         add(grid);
         wide();
     }

@@ -20,17 +20,29 @@ public final class ViolationLine {
 
     /// Returns the line; empty without a violation.
     public static Optional<Component> of(FlowState state, DesignResult design) {
+        return ofUnplanned(state, design)
+                .or(() ->
+                        line(design, Controls.link("Show the limits", () -> new DesignComplianceDialog(state).open())));
+    }
+
+    /// Returns the line if the policy asks for a requirement that the viewer can still select.
+    static Optional<Component> ofUnplanned(FlowState state, DesignResult design) {
         List<Need> selected = design.scenario().together().wanted();
         List<String> unplanned = design.compliance().withState(ComplianceState.VIOLATES).stream()
                 .flatMap(row -> Need.of(row.key()).stream())
                 .filter(need -> !selected.contains(need))
                 .map(ScenarioTerms::title)
                 .toList();
-        Component action = unplanned.isEmpty() || !state.canEdit()
-                ? Controls.link("Show the limits", () -> new DesignComplianceDialog(state).open())
-                : Controls.link(
-                        "Select " + Phrases.list(unplanned) + " under Requirements",
-                        () -> state.goTo(FlowStep.REQUIREMENTS));
+        return unplanned.isEmpty() || !state.canEdit()
+                ? Optional.empty()
+                : line(
+                        design,
+                        Controls.link(
+                                "Select " + Phrases.list(unplanned) + " under Requirements",
+                                () -> state.goTo(FlowStep.REQUIREMENTS)));
+    }
+
+    private static Optional<Component> line(DesignResult design, Component action) {
         return design.compliance()
                 .violation()
                 .filter(_ -> design.isBuilt())

@@ -6,7 +6,9 @@ import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeTable;
 import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.notification.Notification;
 import com.vaadin.flow.component.textfield.TextField;
+import io.faultline.advisor.UnitPrices.OwnLine;
 import io.faultline.planning.report.price.PriceKey;
 import io.faultline.planning.report.price.PriceList;
 import io.faultline.planning.report.price.PriceRow;
@@ -19,6 +21,7 @@ import io.faultline.ui.workshop.flow.FlowState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The one price list of all designs, with a row for every item that any of them needs, and their totals.
 @StyleSheet("bill-of-materials.css")
@@ -37,18 +40,18 @@ public final class PriceListDialog extends FlowDialog {
                 "bill-head",
                 Controls.hint("A price applies to the same item in every design. Enter 0 for what costs nothing."),
                 PriceFields.currency(state));
-        add(Pieces.div("price-list", head, table, totals));
+        var ownLine = new OwnLineForm(
+                state,
+                line -> Optional.ofNullable(fields.get(new PriceKey(line.itemKey(), true)))
+                        .ifPresent(TextField::focus));
+        ownLine.setVisible(state.canEdit());
+        add(Pieces.div("price-list", head, table, ownLine, totals));
         state.observe(totals, this::refresh);
     }
 
-    /// Returns the link that opens the list. It is hidden while no design needs anything.
+    /// Returns the link that opens the list.
     public static NativeButton link(FlowState state) {
-        NativeButton link = Controls.link("Price list", () -> new PriceListDialog(state).open());
-        state.observe(
-                link,
-                () -> link.setVisible(state.summary().designs().stream()
-                        .anyMatch(design -> !design.bill().lines().isEmpty())));
-        return link;
+        return Controls.link("Price list", () -> new PriceListDialog(state).open());
     }
 
     private void refresh() {
@@ -78,7 +81,21 @@ public final class PriceListDialog extends FlowDialog {
 
     private void addRow(PriceRow row, String quantities) {
         var name = new Div(new Span(row.name()), Controls.hint("Price " + row.unit() + ": " + quantities));
+        state.inputs().given().prices().lines().stream()
+                .filter(line ->
+                        state.canEdit() && line.itemKey().equals(row.key().name()))
+                .forEach(line -> name.addComponentAtIndex(1, removeLink(line)));
         Controls.addRow(table, name, fields.computeIfAbsent(row.key(), _ -> field(row)));
+    }
+
+    private NativeButton removeLink(OwnLine line) {
+        NativeButton link = Controls.link(
+                "Remove",
+                () -> state.edit(scenario ->
+                                scenario.withPrices(scenario.prices().withoutLine(line)))
+                        .ifPresent(Notification::show));
+        link.setAriaLabel("Remove: " + line.name());
+        return Pieces.in(link, "remove-line");
     }
 
     private TextField field(PriceRow row) {

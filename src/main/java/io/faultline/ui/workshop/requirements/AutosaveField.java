@@ -61,7 +61,8 @@ final class AutosaveField<T> extends TextField {
         setValueChangeTimeout(DEBOUNCE_MILLIS);
         getElement().setAttribute("autocomplete", "off");
         updateUnit();
-        show(binder.read(property));
+        lastStored = binder.read(property);
+        show(lastStored);
         addValueChangeListener(_ -> {
             if (!showing && save()) {
                 binder.retryInvalid();
@@ -104,7 +105,11 @@ final class AutosaveField<T> extends TextField {
 
     void refresh() {
         Optional<T> stored = binder.read(property);
-        if (!focused && !isInvalid() && (updateUnit() || !parse().value().equals(stored))) {
+        if (isInvalid() && !focused && !saving && !stored.equals(lastStored)) {
+            // The value was corrected in another field.
+            ScenarioBinder.showError(this, Optional.empty());
+            show(stored);
+        } else if (!focused && !isInvalid() && (updateUnit() || !parse().value().equals(stored))) {
             show(stored);
         } else if (focused
                 && !saving

@@ -31,10 +31,7 @@ final class QuestionInputs {
     }
 
     Component existing(ScenarioField<?> field) {
-        return existing(field, field.label());
-    }
-
-    Component existing(ScenarioField<?> field, String label) {
+        String label = field.label();
         if (field.equals(ScenarioField.SECOND_SITE_HOSTS)) {
             return binder.quantity(
                     label,

@@ -10,7 +10,6 @@ import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.workshop.edit.DemandProperties;
 import io.faultline.planning.workshop.edit.ScenarioProperty;
 import io.faultline.ui.advisor.element.Pieces;
-import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.units.Plural;
 import java.time.Duration;
@@ -34,10 +33,6 @@ final class RequirementRow extends SettingRow {
         Span groups = Pieces.span("dim", "");
         add(Pieces.div("requirement-name", binder.checkbox(title, demand.selected()), description, groups));
         if (!forGroup) {
-            if (need == Need.SITE_DISASTER) {
-                description.setText("The whole site is lost; recover in ");
-                description.add(Controls.link("another location", () -> EnvironmentDialog.openSecondSite(state)));
-            }
             state.observe(this, () -> {
                 long count = state.inputs().given().workloads().stream()
                         .map(group -> group.demands().get(need))
@@ -68,7 +63,7 @@ final class RequirementRow extends SettingRow {
         return switch (need) {
             case PLANNED_HOST_MAINTENANCE -> "Patch a host while its VMs run";
             case UNPLANNED_HOST_FAILURE -> "A host crashes or loses power";
-            case SITE_DISASTER -> "Recover in another location";
+            case SITE_DISASTER -> "The whole site is lost";
             case NO_EXTERNAL_SAN -> "Use drives inside the hosts";
             case STORAGE_MOVE_WITHOUT_DOWNTIME -> "Move disks while VMs run";
             case PLANNED_SITE_MOVE -> "Switch sites, losing no data";

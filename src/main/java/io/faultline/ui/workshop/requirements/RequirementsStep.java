@@ -1,20 +1,12 @@
 package io.faultline.ui.workshop.requirements;
 
-import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
-import static io.faultline.advisor.ScenarioField.HOSTS;
-import static io.faultline.advisor.ScenarioField.SHARED_STORAGE;
-import static io.faultline.advisor.ScenarioField.VM_COUNT;
-
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Need;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.answer.ScenarioAnswer;
@@ -36,28 +28,23 @@ import io.faultline.units.Plural;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The Requirements step: the situations to handle beside their answer, and then the hardware to check.
+/// The Requirements step: the situations to handle beside their answer, the environment and the policy.
 public final class RequirementsStep extends StepPane {
-
-    /// Asked on the step itself, unless an inventory answers them.
-    private static final List<ScenarioField<?>> BASICS = List.of(HOSTS, VM_COUNT, SHARED_STORAGE);
 
     private final H1 title = new H1("What do you need to handle?");
     private final NativeButton groups;
-    private final NativeButton policyLink;
     private final RequirementRow siteMove;
-    private final SettingRow today = new SettingRow("Today");
-    private final Span hardware = Pieces.span("dim grow", "");
-    private final Span growth = Pieces.span("dim grow", "");
+    private final SettingRow environment = new SettingRow("Environment");
+    private final Span described = Pieces.span("dim grow", "");
+    private final SettingRow capacitySum = new SettingRow("Capacity");
     private final Span policy = Pieces.span("dim grow", "");
 
-    private final Div environment = Pieces.div("requirements-environment");
     private final Div capacity = Pieces.div("design-content drives");
 
     public RequirementsStep(FlowState state) {
         super(state);
         addClassName("requirements-step");
-        var inputs = new QuestionInputs(state);
+
         groups = Controls.link("", () -> GroupsDialog.open(state));
         Div needs = Pieces.div("situations");
         Stream.of(Need.values())
@@ -66,28 +53,18 @@ public final class RequirementsStep extends StepPane {
         siteMove = new RequirementRow(state, new DemandProperties(Need.PLANNED_SITE_MOVE), false);
         siteMove.setVisible(false);
         needs.add(siteMove);
-        var hosts = (TextField) inputs.existing(HOSTS);
-        today.addField("Hosts", hosts);
-        today.addField("VMs", (TextField) inputs.existing(VM_COUNT));
-        today.add(inputs.existing(SHARED_STORAGE, "SAN or SMB 3"));
-        today.addClassName("environment-row");
-        String verb = state.canEdit() ? "Edit" : "Show";
-        var hardwareRow = new SettingRow(
-                HardwareDialog.strategy(new ScenarioBinder(state)),
-                hardware,
-                Controls.link(verb + " hardware", () -> HardwareDialog.open(state)));
-        var growthRow = new SettingRow("Growth");
-        growthRow.addField("", (TextField) inputs.existing(GROWTH_PERCENT));
-        growthRow.add(growth, CapacityPane.link(state, RequirementsStep::firstSum));
+        environment.add(
+                described,
+                Controls.link(
+                        state.canEdit() ? "Describe environment" : "Show environment",
+                        () -> EnvironmentPanel.open(state)));
+        capacitySum.add(CapacityPane.link(state, RequirementsStep::firstSum));
         var policyRow = new SettingRow("Policy");
-        policyRow.add(policy, Controls.link(verb + " policy", () -> PolicyDialog.open(state)));
-        var settings = new FlowCard(today, hardwareRow, growthRow, policyRow);
-        var questions =
-                new KeyQuestions(state, field -> state.inputs().environment().isEmpty() && BASICS.contains(field));
-        environment.add(new H2("Your hardware"), settings, new FlowCard(questions), capacity);
-        environment.setVisible(false);
-        policyLink = Controls.link(verb + " policy", () -> PolicyDialog.open(state));
-        Div hint = Pieces.div("flow-heading dim", Pieces.div("flow-row", groups, policyLink));
+        policyRow.add(
+                policy, Controls.link((state.canEdit() ? "Edit" : "Show") + " policy", () -> PolicyDialog.open(state)));
+        Div settings =
+                Pieces.div("requirements-environment", new FlowCard(environment, capacitySum, policyRow), capacity);
+        Div hint = Pieces.div("flow-heading dim", groups);
         if (state.canEdit() && state.workshop().isEmpty()) {
             hint.addComponentAsFirst(new Span(
                     new Span("Select all that apply, or open an "),
@@ -95,12 +72,12 @@ public final class RequirementsStep extends StepPane {
                     new Span(".")));
         }
         add(
-                Pieces.div("requirements-form", title, needs, hint, environment),
-                Pieces.div("requirements-answer", new ScenarioAnswerCard(state), new RecommendationPanel(state, () -> {
-                    environment.setVisible(true);
-                    policyLink.setVisible(false);
-                    hosts.focus();
-                })));
+                Pieces.div("requirements-form", title, needs, hint),
+                Pieces.div(
+                        "requirements-answer",
+                        new ScenarioAnswerCard(state),
+                        new RecommendationPanel(state, () -> EnvironmentPanel.open(state)),
+                        settings));
         if (state.workshop().isEmpty()) {
             footerStart().add(new WhatIfLinks());
         }
@@ -115,26 +92,18 @@ public final class RequirementsStep extends StepPane {
     protected void refresh() {
         Scenario given = state.inputs().given();
         Scenario assessed = state.inputs().scenario().together();
-        // Once shown, the fields stay, also while the user clears the last of them.
-        environment.setVisible(environment.isVisible()
-                || ScenarioAnswer.describesHardware(state.inputs().scenario())
-                || !state.inputs().governed().policy().describe().isEmpty()
-                || !given.exemptions().isEmpty()
-                || given.have().has(GROWTH_PERCENT));
-        policyLink.setVisible(!environment.isVisible());
+        // Until then, the answer beside it offers the form.
+        environment.setVisible(ScenarioAnswer.describesHardware(state.inputs().scenario()));
+        described.setText(SettingsText.environment(state.inputs().scenario()));
         groups.setText(
                 given.workloads().isEmpty()
                         ? "Set targets per group"
                         : "Targets of " + Plural.of(given.workloads().size(), "group"));
         groups.setVisible(state.canEdit() || !given.workloads().isEmpty());
         siteMove.setVisible(siteMove.isVisible() || assessed.wanted().contains(Need.PLANNED_SITE_MOVE));
-        today.setVisible(state.inputs().environment().isEmpty());
-        hardware.setText(SettingsText.hardware(given.target()));
-        boolean summed = state.selectedDesign()
+        capacitySum.setVisible(state.selectedDesign()
                 .filter(design -> !design.figures().sums().isEmpty())
-                .isPresent();
-        growth.setText(SettingsText.growth(assessed.have(), summed));
-        growth.setVisible(!growth.getText().isEmpty());
+                .isPresent());
         policy.setText(SettingsText.policy(
                 state.inputs().governed().forCluster(state.inputs().cluster())));
 
@@ -149,7 +118,7 @@ public final class RequirementsStep extends StepPane {
         List<DesignResult> designs = state.summary().designs();
         int options = state.summary().hasRequirements()
                 ? ComparedDesigns.of(designs, state.selectedIndex(), false)
-                        .cards()
+                        .columns()
                         .size()
                 : 0;
         nextButton().setText(options > 1 ? "Compare " + options + " options" : "Show options");

@@ -1,38 +1,46 @@
 package io.faultline.ui.workshop.requirements;
 
+import static io.faultline.advisor.ScenarioField.GROWTH_PERCENT;
 import static io.faultline.advisor.ScenarioField.GROWTH_YEARS;
+import static io.faultline.advisor.ScenarioField.HOSTS;
+import static io.faultline.advisor.ScenarioField.VM_COUNT;
 
 import io.faultline.advisor.Holdings;
 import io.faultline.advisor.Scenario;
-import io.faultline.advisor.TargetHardware;
 import io.faultline.advisor.Told;
 import io.faultline.units.Plural;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Summarizes the target hardware, the growth and the policy in one line each.
+/// Summarizes the environment and the policy in one line each.
 final class SettingsText {
 
     private static final int LONGEST_POLICY = 55;
 
     private SettingsText() {}
 
-    static String hardware(TargetHardware target) {
-        long fixed = TargetHardware.FIELDS.stream().filter(target.values()::has).count()
-                + target.storage().stream().count()
-                + target.architecture().stream().count();
-        return fixed == 0 ? "" : Plural.of(fixed, "fixed value");
-    }
-
-    /// Returns the text beside the growth rate.
-    ///
-    /// @param summed whether the sum of a design follows
-    static String growth(Holdings have, boolean summed) {
-        int years = have.get(GROWTH_YEARS).orElse(1);
-        if (years > 1) {
-            return "a year for " + years + " years";
-        }
-        return summed ? "" : "Added to memory, CPU and storage";
+    /// Returns the main figures, such as `3 hosts, 40 VMs, 20% growth`.
+    static String environment(Scenario scenario) {
+        Holdings have = scenario.together().have();
+        return Stream.of(
+                        have.get(HOSTS).map(count -> Plural.grouped(count, "host")),
+                        have.get(VM_COUNT).map(count -> Plural.grouped(count, "VM")),
+                        have.display(GROWTH_PERCENT)
+                                .map(percent -> percent + " growth"
+                                        + have.get(GROWTH_YEARS)
+                                                .filter(years -> years > 1)
+                                                .map(years -> " a year for " + years + " years")
+                                                .orElse("")),
+                        scenario.target()
+                                .strategy()
+                                .map(strategy ->
+                                        NewHardwareQuestions.label(strategy).toLowerCase(Locale.ROOT) + " the hosts"))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
     }
 
     /// Names the limits that fit on a line, and counts the others.

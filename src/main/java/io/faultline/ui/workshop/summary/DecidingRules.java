@@ -14,6 +14,7 @@ import io.faultline.ui.advisor.answer.Explained;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The rules that chose the technologies and the architecture of a design, each with a button that opens it.
 final class DecidingRules extends Div {
@@ -37,7 +38,7 @@ final class DecidingRules extends Div {
                         .indexOf(design.name()));
         var reasons = new DecisionReasons(state.summary(), index);
         add(
-                DesignContent.section("Technologies", technologies),
+                new DecidingFactors(design, rules),
                 DesignContent.section("Not met", obstacles),
                 DesignContent.section("Advantages", new Paragraph(index == 0 ? "" : reasons.inFavor())),
                 DesignContent.section(
@@ -52,11 +53,21 @@ final class DecidingRules extends Div {
                                         .stream()
                                         .toList(),
                                 rules)),
+                DesignContent.section("Drawbacks", Controls.list(drawbacks(design))),
+                DesignContent.section("Technologies", technologies),
                 DesignContent.section(
                         "Other options",
                         Controls.list(
                                 Rejection.of(reasons, state.inputs().given().prices()).stream()
                                         .map(Rejection::text)
                                         .toList())));
+    }
+
+    private static List<String> drawbacks(DesignResult design) {
+        String uncovered =
+                design.notCovered().isEmpty() ? "" : "Not covered: " + String.join(", ", design.notCovered()) + ".";
+        return Stream.of(design.drawback(), uncovered)
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import io.faultline.advisor.Finding;
+import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.DesignFindings;
@@ -73,7 +74,11 @@ record DesignEvidence(DesignResult design, Explained rules) {
                         "Not simulated",
                         rows.stream().filter(row -> !row.omittedBecause().isEmpty()),
                         DesignValueRow::omittedBecause),
-                section("Not specified", new Paragraph(String.join("; ", EvidenceText.missingValues(design)))));
+                section(
+                        "Not specified",
+                        new Paragraph(EvidenceText.missingValues(design)
+                                .map(ScenarioField::label)
+                                .collect(Collectors.joining("; ")))));
         return page;
     }
 

@@ -14,7 +14,7 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.advisor.element.StatusIcon;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.requirements.QuestionDialog;
+import io.faultline.ui.workshop.requirements.EnvironmentPanel;
 import java.util.List;
 
 /// Questions, conditions or unchecked items, with a button for each one that the viewer can answer.
@@ -51,7 +51,7 @@ final class OpenItemList extends UnorderedList {
         if (check.result() == CheckOutcome.OPEN
                 || !OpenQuestions.fieldsOf(check, design, state.inputs().scenario())
                         .isEmpty()) {
-            offerAnswer(item, check.summary(), () -> QuestionDialog.open(state, check));
+            offerAnswer(item, check.summary(), () -> EnvironmentPanel.open(state, check));
         }
         add(item);
     }
@@ -61,7 +61,7 @@ final class OpenItemList extends UnorderedList {
         List<ScenarioField<?>> fields =
                 OpenQuestions.fieldsOf(condition, design, state.inputs().scenario());
         if (!fields.isEmpty()) {
-            offerAnswer(item, condition.text(), () -> QuestionDialog.open(state, condition.detail(), fields));
+            offerAnswer(item, condition.text(), () -> EnvironmentPanel.open(state, condition.detail(), fields));
         }
         add(item);
     }

@@ -46,21 +46,35 @@ public final class RecommendationPanel extends Aside {
     private final DesignContent results;
     private final NativeButton warnings;
     private final Div check;
+    private final Paragraph noRequirements = Controls.hint("Select a requirement to check your hardware against it.");
 
-    /// Creates the panel.
+    /// Creates the panel of the Requirements step.
     ///
-    /// @param enterHardware shows the fields for the hosts and the VMs
-    public RecommendationPanel(FlowState state, Runnable enterHardware) {
-        this.state = state;
-        addClassNames("flow-card", "recommendation");
-        getElement().setAttribute("aria-label", "Hardware check");
-        offer = Pieces.div("hardware-offer", Controls.hint("Get your RPO and RTO, and what to buy."));
+    /// @param describe opens the form for the hosts and the VMs
+    public RecommendationPanel(FlowState state, Runnable describe) {
+        this(state, Pieces.div("hardware-offer", Controls.hint("Get your RPO and RTO, and what to buy.")));
         if (state.canEdit()) {
             offer.add(Pieces.div(
                     "flow-row",
                     Controls.button("Import an inventory", "", () -> state.goTo(FlowStep.TODAY)),
-                    Controls.button("Enter hosts and VMs", "primary", enterHardware)));
+                    Controls.button("Describe environment", "primary", describe)));
         }
+    }
+
+    /// Returns the panel that stands beside that form.
+    public static RecommendationPanel besideForm(FlowState state) {
+        return new RecommendationPanel(
+                state,
+                Pieces.div(
+                        "hardware-offer",
+                        Controls.hint("Enter your hosts and VMs to get your RPO and RTO, and what to buy.")));
+    }
+
+    private RecommendationPanel(FlowState state, Div offer) {
+        this.state = state;
+        this.offer = offer;
+        addClassNames("flow-card", "recommendation");
+        getElement().setAttribute("aria-label", "Hardware check");
         Div answer = Pieces.div("flow-result", Pieces.div("flow-heading", name, label), reason);
         answer.getElement().setAttribute("role", "status");
         results = new DesignContent(state, () -> 0, this::render);
@@ -72,7 +86,11 @@ public final class RecommendationPanel extends Aside {
                 results,
                 selected,
                 Pieces.div("flow-row", new UncheckedButton(state, () -> 0), warnings));
-        add(Pieces.div("flow-heading", new H2("Will it work with your hardware?"), outdated), offer, check);
+        add(
+                Pieces.div("flow-heading", new H2("Will it work with your hardware?"), outdated),
+                offer,
+                noRequirements,
+                check);
         state.observe(this, this::refresh);
     }
 
@@ -90,7 +108,7 @@ public final class RecommendationPanel extends Aside {
                         .scenario());
         offer.setVisible(!entered);
         check.setVisible(checked);
-        setVisible(!entered || summary.hasRequirements());
+        noRequirements.setVisible(entered && !summary.hasRequirements() && !state.isOutdated());
         outdated.setVisible(checked && state.isOutdated());
         if (!checked) {
             return;

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Follows the simulated failures of the imported environment while it is attached, and shows their progress.
-final class CurrentFailures extends Span {
+public final class CurrentFailures extends Span {
 
     private final FlowState state;
     private final Runnable changed;
     private Optional<AnalysisSubject> subject = Optional.empty();
     private Optional<SweepFollower> follower = Optional.empty();
 
-    CurrentFailures(FlowState state, Runnable changed) {
+    public CurrentFailures(FlowState state, Runnable changed) {
         this.state = state;
         this.changed = changed;
         addClassName("dim");
@@ -28,7 +28,7 @@ final class CurrentFailures extends Span {
     }
 
     /// Returns the results once all exist, and none that belong to earlier inputs.
-    Collection<FailureResult> update() {
+    public Collection<FailureResult> update() {
         Optional<AnalysisSubject> current = state.designs()
                 .filter(_ -> !state.isOutdated())
                 .flatMap(designs -> designs.subjects().stream().findFirst());

@@ -21,6 +21,7 @@ import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
+import io.faultline.ui.workshop.requirements.EnvironmentPanel;
 import io.faultline.units.Plural;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ final class FindingsCard extends FlowCard {
         Div values = Pieces.div("today-unknown", unknownLine);
         if (state.canEdit()) {
 
-            values.add(Controls.link("Edit values", () -> InventoryActions.editValues(state)));
+            values.add(Controls.link("Describe environment", () -> EnvironmentPanel.open(state)));
         }
         add(
                 Pieces.div("flow-heading", new H2("What it would survive"), Pieces.div("flow-row", conversion, all)),

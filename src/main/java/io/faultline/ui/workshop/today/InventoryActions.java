@@ -5,8 +5,6 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import io.faultline.advisor.ScenarioField;
-import io.faultline.planning.environment.Environment;
 import io.faultline.planning.report.EnvironmentFindings;
 import io.faultline.planning.workshop.Workshop;
 import io.faultline.planning.workshop.WorkshopInputs;
@@ -16,28 +14,10 @@ import io.faultline.ui.workshop.ActionStatus;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import io.faultline.ui.workshop.flow.FlowState;
-import io.faultline.ui.workshop.requirements.EnvironmentDialog;
-import io.faultline.ui.workshop.requirements.QuestionList;
 import io.faultline.units.Plural;
-import java.util.ArrayList;
-import java.util.List;
 
 /// Names the source of the inventory, and opens its details, another import and its deletion.
 final class InventoryActions extends Div {
-
-    private static final List<ScenarioField<?>> BASIC_QUESTIONS = List.of(
-            ScenarioField.HOSTS,
-            ScenarioField.HOST_MEMORY,
-            ScenarioField.HOST_CORES,
-            ScenarioField.VM_COUNT,
-            ScenarioField.VM_MEMORY,
-            ScenarioField.VCPUS,
-            ScenarioField.VM_STORAGE,
-            ScenarioField.ONE_CLUSTER,
-            ScenarioField.SHARED_STORAGE,
-            ScenarioField.WITNESS,
-            ScenarioField.SECOND_SITE,
-            ScenarioField.PROCESSORS);
 
     private final FlowState state;
     private final Span source = Pieces.span("dim", "");
@@ -66,21 +46,6 @@ final class InventoryActions extends Div {
             details.setText(warnings == 0 ? "Import details" : Plural.grouped(warnings, "import warning"));
             details.setClassName("isolated", warnings > 0);
         });
-    }
-
-    /// Asks for what the inventory lacks, or without one for the figures that this step shows.
-    static void editValues(FlowState state) {
-        List<ScenarioField<?>> questions = new ArrayList<>(
-                state.inputs().environment().map(Environment::questions).orElse(BASIC_QUESTIONS));
-        questions.add(ScenarioField.COPIED_DISKS);
-        var dialog = new FlowDialog(
-                state.inputs().environment().isPresent() ? "Values that the inventory lacks" : "Your environment",
-                new QuestionList(state, questions));
-        dialog.getFooter().addComponentAsFirst(Controls.button("All questions", "", () -> {
-            dialog.close();
-            EnvironmentDialog.open(state);
-        }));
-        dialog.wide().open();
     }
 
     void openImport() {

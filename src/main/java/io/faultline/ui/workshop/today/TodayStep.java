@@ -21,6 +21,7 @@ import io.faultline.ui.workshop.flow.FlowCard;
 import io.faultline.ui.workshop.flow.FlowState;
 import io.faultline.ui.workshop.flow.StepPane;
 import io.faultline.ui.workshop.policy.ComplianceCard;
+import io.faultline.ui.workshop.requirements.EnvironmentPanel;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +61,7 @@ public final class TodayStep extends StepPane {
     protected void refresh() {
         WorkshopInputs inputs = state.inputs();
         if (changed("inputs", inputs.revision())) {
-            checked = state.services().calculator().today(inputs);
+            checked = TodayAssessment.of(inputs, state.services().calculator().advisor());
             showScope(inputs);
         }
         List<FailureResult> simulated = List.copyOf(failures.update());
@@ -110,7 +111,7 @@ public final class TodayStep extends StepPane {
         FlowCard values = FlowCard.titled(invalid ? "Values and scope" : "Without a file");
         values.add(
                 new Paragraph("Enter the figures that you know. The others stay unknown."),
-                Controls.button("Describe environment", "", () -> InventoryActions.editValues(state)));
+                Controls.button("Describe environment", "", () -> EnvironmentPanel.open(state)));
         if (invalid) {
             values.add(Controls.button("Edit VMs and scope", "", this::openScope));
             start.add(values);

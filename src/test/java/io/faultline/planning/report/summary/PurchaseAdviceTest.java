@@ -15,9 +15,7 @@ import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.inventory.InventoryVolume;
 import io.faultline.planning.result.AssessmentSummary;
-import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.result.DesignResult;
-import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.hardware.StorageChain;
@@ -202,10 +200,6 @@ class PurchaseAdviceTest {
                 .extracting(DesignCondition::text)
                 .contains("Licenses for 3 secondary hosts are not included.")
                 .doesNotContain(processors);
-        assertThat(ComparedDesigns.distinguishingCondition(stretch, designs).orElseThrow())
-                .isNotIn(VerdictConditions.of(designs.getFirst()).texts());
-        assertThat(ComparedDesigns.distinguishingCondition(stretch, List.of(stretch)))
-                .isEmpty();
     }
 
     /// A reader who enters the printed ratio in the policy must get the same hosts.

@@ -64,7 +64,7 @@ class FailedPartTest {
 
         assertThat(ComparedDesigns.of(sizes, 0, false))
                 .isEqualTo(new ComparedDesigns(List.of(0), List.of(), List.of(1, 2, 3), Optional.empty()));
-        assertThat(ComparedDesigns.of(sizes, 2, false).cards()).containsExactly(0, 2);
+        assertThat(ComparedDesigns.of(sizes, 2, false).columns()).containsExactly(0, 2);
         assertThat(ComparedDesigns.of(sizes, 3, true))
                 .isEqualTo(new ComparedDesigns(List.of(0, 1, 3), List.of(2), List.of(1, 2), Optional.of(1)));
     }

@@ -6,7 +6,6 @@ import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.diagram.DesignDiagram.Role;
 import io.faultline.planning.result.diagram.DiagramState.Vms;
-import io.faultline.planning.result.diagram.FailureFigures.Figure;
 import io.faultline.planning.result.diagram.FailureOutcome.Source;
 import io.faultline.planning.result.failure.FailureImpact;
 import io.faultline.planning.result.failure.FailureImpact.Basis;
@@ -35,12 +34,11 @@ class FailureOutcomeTest {
             .withImpacts(List.of());
 
     @Test
-    void aPendingFailureShowsOnlyWhatIsCalculated() {
+    void aPendingFailureClaimsNothing() {
         FailureOutcome host = FailureOutcome.of(CLUSTER, FailedPart.HOST);
 
         assertThat(host.source()).isEqualTo(Source.PENDING);
-        assertThat(downtime(host).text()).isEqualTo("about 6 min");
-        assertThat(FailureOutcome.of(CLUSTER, FailedPart.STORAGE).figures()).isEmpty();
+
         assertThat(DiagramState.of(CLUSTER, FailedPart.STORAGE).at(Role.PRIMARY))
                 .isEqualTo(Vms.IDLE);
     }
@@ -67,12 +65,7 @@ class FailureOutcomeTest {
         FailureOutcome outcome = hostFailure(restarted(Duration.ofMinutes(1)));
 
         assertThat(outcome.failed()).isFalse();
-        assertThat(outcome.text()).isEqualTo("1 of 6 VMs restarts");
-        assertThat(downtime(outcome).text())
-                .as("the calculation is worse than this run")
-                .isEqualTo("about 6 min");
-        assertThat(hostFailure(restarted(Duration.ofMinutes(10))).failed()).isFalse();
-        assertThat(hostFailure(restarted(Duration.ofSeconds(601))).failed()).isTrue();
+        assertThat(outcome.text()).startsWith("1 of 6 VMs restarts;");
     }
 
     @Test
@@ -84,21 +77,14 @@ class FailureOutcomeTest {
         assertThat(partly.failed()).isTrue();
         assertThat(partly.text()).isEqualTo("1 of 6 VMs stays down; 1 restarts");
         assertThat(partly.details()).contains("No host has the memory.");
-        assertThat(downtime(hostFailure(down)).text()).isEqualTo("Until repair");
+        assertThat(new UntargetedRecovery(CLUSTER, impact(down)).rto()).isEmpty();
     }
 
     @Test
-    void aRunThatIsWorseThanTheCalculationDecides() {
-
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(398_200)))).text())
-                .isEqualTo("about 7 min");
-        assertThat(downtime(hostFailure(restarted(Duration.ofMillis(3_620_100))))
-                        .text())
-                .isEqualTo("about 65 min");
-    }
-
-    private static Figure downtime(FailureOutcome outcome) {
-        return outcome.figures().orElseThrow().downtime();
+    void aFailureWithoutATargetHasItsSimulatedTimeRoundedUp() {
+        var recovery = new UntargetedRecovery(CLUSTER, impact(restarted(Duration.ofMillis(398_200))));
+        assertThat(recovery.rto().orElseThrow().value()).isEqualTo(Duration.ofSeconds(399));
+        assertThat(recovery.rpo().orElseThrow().value()).isZero();
     }
 
     private static StoppedVm restarted(Duration downtime) {
@@ -107,7 +93,11 @@ class FailureOutcomeTest {
     }
 
     private static FailureOutcome hostFailure(StoppedVm... stopped) {
-        var impact = new FailureImpact(
+        return FailureOutcome.of(CLUSTER.withImpacts(List.of(impact(stopped))), FailedPart.HOST);
+    }
+
+    private static FailureImpact impact(StoppedVm... stopped) {
+        return new FailureImpact(
                 new SingleFailure(Kind.HOST, "HV01"),
                 6,
                 List.of(stopped),
@@ -115,6 +105,5 @@ class FailureOutcomeTest {
                 Quorum.PRIMARY_SITE,
                 Basis.SIMULATED,
                 "");
-        return FailureOutcome.of(CLUSTER.withImpacts(List.of(impact)), FailedPart.HOST);
     }
 }

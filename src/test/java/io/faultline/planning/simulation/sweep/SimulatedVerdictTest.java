@@ -10,10 +10,11 @@ import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.InventoryVm;
 import io.faultline.planning.result.Assessment;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.RequirementSummary;
 import io.faultline.planning.result.answer.ScenarioAnswer;
 import io.faultline.planning.result.answer.TechnologyAnswer;
 import io.faultline.planning.result.diagram.FailedPart;
-import io.faultline.planning.result.diagram.FailureOutcome;
+import io.faultline.planning.result.diagram.UntargetedRecovery;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.MissCause;
@@ -128,11 +129,13 @@ class SimulatedVerdictTest {
     }
 
     private static Duration rto(DesignResult design, FailedPart part) {
-        return FailureOutcome.of(design, part)
-                .figures()
+        return part.need()
+                .flatMap(design::requirement)
+                .map(RequirementSummary::rto)
+                .orElseGet(() -> new UntargetedRecovery(
+                                design, design.impact(part.kind().orElseThrow()).orElseThrow())
+                        .rto())
                 .orElseThrow()
-                .downtime()
-                .time()
-                .orElseThrow();
+                .value();
     }
 }

@@ -62,7 +62,7 @@ class WorkshopRecordTest {
     @Test
     void pricesReachTheRecordWithoutANewRevisionOrAssessment() {
         WorkshopDesigns before = designs();
-        var prices = new UnitPrices("EUR", Map.of("datacenterCorePack", BigDecimal.TEN), Map.of());
+        var prices = new UnitPrices("EUR", Map.of("datacenterCorePack", BigDecimal.TEN), Map.of(), List.of());
         services.facilitation.editScenario(id, given -> given.withPrices(prices));
 
         assertThat(inputs().revision()).isEqualTo(before.inputs().revision());

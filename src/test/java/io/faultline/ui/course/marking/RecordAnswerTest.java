@@ -13,8 +13,8 @@ import io.faultline.advisor.format.ScenarioText;
 import io.faultline.course.marks.MarkingQueue;
 import io.faultline.lab.reader.SubmittedRecord;
 import io.faultline.planning.report.DecisionNotes;
-import io.faultline.planning.report.DecisionReport;
 import io.faultline.planning.report.ReportMarkdown;
+import io.faultline.planning.report.TestReports;
 import io.faultline.planning.workshop.link.ScenarioLink;
 import io.faultline.testing.Screens;
 import io.faultline.testing.SharedAssessments;
@@ -159,7 +159,7 @@ class RecordAnswerTest {
                 List.of(),
                 List.of());
         String markdown = ReportMarkdown.write(
-                DecisionReport.write(scenario, designs, 0, Optional.empty(), List.of(), Optional.empty(), notes),
+                TestReports.write(scenario, designs, 0, Optional.empty(), List.of(), Optional.empty(), notes),
                 "https://a.example/advisor/record?s=" + ScenarioLink.of(scenario) + "&n=NOTES");
         assertThat(markdown).contains("says Zoë O'Byron today.");
 

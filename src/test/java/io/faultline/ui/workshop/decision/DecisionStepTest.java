@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vaadin.flow.component.UI;
 import io.faultline.advisor.Scenario;
+import io.faultline.planning.result.ComparedDesigns;
 import io.faultline.planning.workshop.analysis.DesignKey;
 import io.faultline.planning.workshop.analysis.RecordDraft;
 import io.faultline.ui.advisor.AnswerFixture;
@@ -99,7 +100,10 @@ class DecisionStepTest extends FlowFixture {
     @Test
     void positionsFollowTheSelectedDesignAndAreFlaggedWhenOutdated() {
         SimulatedBrowser page = workshop(PurchasesCardTest.NEW_HOSTS, FlowStep.DECISION);
-        String other = PositionsCard.designNames(state(page)).get(1);
+        int column = ComparedDesigns.of(state(page).summary().designs(), 0, false)
+                .columns()
+                .get(1);
+        String other = PositionsCard.designNames(state(page)).get(column);
         SimulatedBrowser ines = takePosition(page, "Ines", other, "Faster");
         awaitText(page, "1 of 1");
 
@@ -107,7 +111,7 @@ class DecisionStepTest extends FlowFixture {
                 page.press("Reveal positions"),
                 "prefers " + other + ": “Faster”",
                 "next record will include 1 objection");
-        awaitText(act(page, state -> state.select(1)).fill("Currency", "EUR"), "agrees.");
+        awaitText(act(page, state -> state.select(column)).fill("Currency", "EUR"), "agrees.");
         ines.press("Change your position").fill("Your reason", "Still typing");
         act(page, state -> state.edit(_ -> cluster("10m")));
 

@@ -54,7 +54,7 @@ class PurchasesCardTest extends FlowFixture {
     }
 
     @Test
-    void onePriceListGivesEveryCardItsTotalAndNamesTheCheaperDesign() {
+    void onePriceListGivesEveryDesignItsTotalAndNamesTheCheaperDesign() {
         SimulatedBrowser page = advisor(AnswerFixture.scenario("""
                 needs: { unplannedHostFailure: { rto: 10m }, siteDisaster: { rpo: 15m, rto: 4h } }
                 have: { vmCount: 12, vcpus: 30, vmMemory: 100GB, vmStorage: 2TB, writes: 2MB/s, secondSite: no,
@@ -68,19 +68,15 @@ class PurchasesCardTest extends FlowFixture {
         list.rows().forEach(row -> assertThat(list.quantities(row)).matches("(× \\d|quantity unknown|\\d).*"));
         list.rows().forEach(row -> page.fill("Unit price: " + row.name(), "1"));
         page.fill(azure, "").press("Close");
-        assertThat(page.text())
-                .contains("No total. 1 price missing", "per month")
-                .doesNotContain("Cost details");
-        assertThat(page.press("1 price missing: Cluster with Site Recovery").text())
-                .contains("No total. Not priced: Azure storage and compute.");
-        page.press("Close");
-
+        assertThat(page.texts(".result-cell"))
+                .anyMatch(cell -> cell.contains("No total Not priced: Azure storage and compute."));
+        assertThat(page.texts(".options-remarks")).containsExactly("");
         page.press("Price list").fill(azure, "5000").press("Close");
         assertThat(page.text()).contains("less per month").doesNotContain("No total");
-        assertThat(page.texts(".option-total"))
-                .anyMatch(total -> total.endsWith(" licenses"))
+        assertThat(page.texts(".result-cell"))
+                .filteredOn(cell -> cell.startsWith("Cost"))
+                .anyMatch(total -> total.contains("licenses to confirm"))
                 .anyMatch(total -> !total.contains("licenses"));
-        assertThat(page.press("Cost details").text()).contains("Compared with");
     }
 
     @Test
@@ -106,7 +102,7 @@ class PurchasesCardTest extends FlowFixture {
     @Test
     void aPriceOverridesItsFallbackKeepsOtherPricesAndReachesParticipants() {
         var prices = new UnitPrices(
-                "EUR", Map.of("host", BigDecimal.TEN), Map.of("Host: of another design", BigDecimal.ONE));
+                "EUR", Map.of("host", BigDecimal.TEN), Map.of("Host: of another design", BigDecimal.ONE), List.of());
         SimulatedBrowser page = workshop(NEW_HOSTS.withPrices(prices), FlowStep.DECISION);
         SimulatedBrowser ines = participant(page, "Ines", FlowStep.DECISION);
         String label = "Unit price: " + PriceRow.of(bill(page)).getFirst().name();
@@ -164,5 +160,36 @@ class PurchasesCardTest extends FlowFixture {
                         .filter(field -> field.getAriaLabel().equals(Optional.of(label)))
                         .findFirst()
                         .orElseThrow());
+    }
+
+    @Test
+    void anOwnLineIsAddedPricedAndRemoved() {
+        SimulatedBrowser page = advisor("case=site-disaster", FlowStep.OPTIONS).press("Price list");
+        assertThat(page.fill("Quantity", "0")
+                        .fill("Own line", "Migration")
+                        .press("Add line")
+                        .text())
+                .doesNotContain("Remove");
+
+        page.fill("Quantity", "5").press("Add line").fill("Unit price: Migration", "900");
+        assertThat(page.texts(".result-cell")).contains("Cost 4,500");
+        assertThat(advisor(state(page).linkQuery(), FlowStep.DECISION).text()).contains("Migration", "4,500");
+
+        page.press("Remove: Migration");
+        assertThat(state(page).inputs().given().prices()).isEqualTo(UnitPrices.NONE);
+    }
+
+    @Test
+    void aPriceThatIsCorrectedInThePriceListNoLongerBlocksTheRecord() {
+        SimulatedBrowser page = advisor(AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: yes }
+                prices: { lines: [{ name: Migration }] }"""), FlowStep.DECISION);
+        assertThat(page.fill("Unit price: Migration", "2,400")
+                        .press("Record the decision")
+                        .path())
+                .doesNotContain("record");
+
+        page.press("Price list").fill("Unit price: Migration", "2400").press("Close");
+        assertThat(page.press("Record the decision").path()).contains("record");
     }
 }

@@ -67,7 +67,7 @@ class AdvisorAnswerTest extends FlowFixture {
     void theRequirementOfOneGroupIsEnoughForAnAnswer() {
         String yaml = "needs: {}\nworkloads: [{ name: Desks, needs: { unplannedHostFailure: yes } }]";
 
-        assertThat(advisor(scenario(yaml), FlowStep.OPTIONS).texts(".option-card"))
+        assertThat(advisor(scenario(yaml), FlowStep.OPTIONS).texts(".option-result"))
                 .isNotEmpty();
     }
 

@@ -66,7 +66,7 @@ class AssignedScenarioTest extends FlowFixture {
                                         AdvisorView.class,
                                         QueryParameters.fromString("edit&s=" + ScenarioLink.of(SCENARIO)))));
 
-        assertThat(browser.fill("Number of VMs", "7").texts("a")).contains("Assign to a class");
+        assertThat(enterHardware(browser).fill("Number of VMs", "7").texts("a")).contains("Assign to a class");
         assertThat(browser.attributes("a", "href"))
                 .contains("/give?s=" + ScenarioLink.of(SCENARIO.with("vmCount", "7")));
     }

@@ -56,10 +56,18 @@ public abstract class FlowFixture extends AbstractBrowserlessFlow {
                 step);
     }
 
-    /// Shows the hardware fields of the Requirements step, unless the scenario already does.
+    /// Opens the form for the environment.
     protected static SimulatedBrowser enterHardware(SimulatedBrowser browser) {
-        String offer = "Enter hosts and VMs";
-        return browser.texts("button").contains(offer) ? browser.press(offer) : browser;
+        return browser.press(state(browser).canEdit() ? "Describe environment" : "Show environment");
+    }
+
+    /// Selects the result of a design in a row of Options.
+    protected static SimulatedBrowser pressCell(SimulatedBrowser browser, String row, int design) {
+        String column = ", " + state(browser).summary().designs().get(design).name();
+        return browser.press(browser.attributes(".result-cell button", "aria-label").stream()
+                .filter(label -> label.contains(": " + row) && label.endsWith(column))
+                .findFirst()
+                .orElseThrow());
     }
 
     protected static SimulatedBrowser goTo(SimulatedBrowser browser, FlowStep step) {

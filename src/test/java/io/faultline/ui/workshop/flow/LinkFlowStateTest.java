@@ -98,7 +98,7 @@ class LinkFlowStateTest extends FlowFixture {
                 .press("Create workshop");
 
         assertThat(browser.path()).matches("/workshops/\\d+/options-invite");
-        assertThat(awaitDesigns(browser).texts(".option-card")).isNotEmpty();
+        assertThat(awaitDesigns(browser).texts(".option-result")).isNotEmpty();
         assertThat(browser.text()).contains("Nobody has joined yet.");
         assertEntriesKept(browser);
     }

@@ -88,7 +88,7 @@ record PrintedAdvice(JsonNode json, String summary, String record) {
                 .skip(1)
                 .toList()) {
             List<String> cells = List.of(row.substring(2).split(" \\| ", -1));
-            verdicts.add(requirement(cells.getFirst()).findFirst().orElseThrow() + ": " + verdict(cells.getLast()));
+            requirement(cells.getFirst()).forEach(title -> verdicts.add(title + ": " + verdict(cells.getLast())));
         }
         return verdicts;
     }

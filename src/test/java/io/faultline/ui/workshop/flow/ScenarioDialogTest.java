@@ -4,6 +4,8 @@ import static io.faultline.ui.advisor.AnswerFixture.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.UnitPrices;
+import io.faultline.advisor.format.PriceFile;
 import io.faultline.planning.workshop.link.Founding;
 import io.faultline.ui.flows.SimulatedBrowser;
 import java.nio.charset.StandardCharsets;
@@ -34,10 +36,9 @@ class ScenarioDialogTest extends FlowFixture {
         SimulatedBrowser browser = stored
                 ? workshop(scenario("needs: {}"), FlowStep.REQUIREMENTS)
                 : advisor("edit", FlowStep.REQUIREMENTS);
-        String menu = stored ? "Workshop settings" : "Open or save";
 
-        openFile(browser.press(menu), yaml).fill("Number of VMs", "20");
-        browser.open(goTo(browser, FlowStep.OPTIONS).path()).press(menu);
+        enterHardware(openFile(browser.press("File"), yaml)).fill("Number of VMs", "20");
+        browser.open(goTo(browser, FlowStep.OPTIONS).path()).press("File");
 
         var saved = new String(FileTransfers.download(browser, "Save scenario file"), StandardCharsets.UTF_8);
         assertThat(Scenario.of("saved", saved)).isEqualTo(scenario(yaml).with("vmCount", "20"));
@@ -46,7 +47,7 @@ class ScenarioDialogTest extends FlowFixture {
     @Test
     void aRefusedFileChangesNothingAndAWarningStaysVisible() {
         SimulatedBrowser browser =
-                advisor("case=host-failure", FlowStep.REQUIREMENTS).press("Open or save");
+                advisor("case=host-failure", FlowStep.REQUIREMENTS).press("File");
 
         assertThat(openFile(browser, "needs: {}\nhave: { hots: 5 }").text())
                 .contains("site.yaml:3: The key 'hots' is not known.");
@@ -58,13 +59,38 @@ class ScenarioDialogTest extends FlowFixture {
     }
 
     @Test
+    void aPriceFileAddsItsPricesAndLinesAndIsSavedAgain() {
+        SimulatedBrowser browser = advisor(
+                        scenario(
+                                "needs: { unplannedHostFailure: yes }\nprices: { currency: EUR, host: 9, witness: 1 }"),
+                        FlowStep.OPTIONS)
+                .press("File");
+        UnitPrices before = state(browser).inputs().given().prices();
+        assertThat(openPrices(browser, "prices:\n  currency: CHF\n  host: 1").text())
+                .contains("prices.yaml:2", "CHF");
+        assertThat(openPrices(browser, "prices:\n  hots: 1").text()).contains("prices.yaml:2", "hots");
+        assertThat(state(browser).inputs().given().prices()).isEqualTo(before);
+
+        openPrices(browser, "prices: { host: 12, lines: [{ name: Migration, quantity: 5, price: 900 }] }");
+        String saved = new String(FileTransfers.download(browser, "Save price file"), StandardCharsets.UTF_8);
+        assertThat(PriceFile.addTo(scenario("needs: {}"), "saved", saved))
+                .isEqualTo(scenario("needs: {}\nprices: { currency: EUR, host: 12, witness: 1,"
+                        + " lines: [{ name: Migration, quantity: 5, price: 900 }] }"));
+    }
+
+    private static SimulatedBrowser openPrices(SimulatedBrowser browser, String yaml) {
+        return FileTransfers.upload(browser, "Open price file", "prices.yaml", yaml);
+    }
+
+    @Test
     void everyExampleOpensWithItsOptions() {
-        SimulatedBrowser browser = advisor("edit", FlowStep.REQUIREMENTS).press("Examples");
+        SimulatedBrowser browser =
+                advisor("edit", FlowStep.REQUIREMENTS).press("File").press("Examples");
 
         assertThat(browser.attributes(".flow-examples a", "href"))
                 .hasSameSizeAs(Founding.values())
                 .allSatisfy(
-                        link -> assertThat(awaitDesigns(browser.follow(link)).texts(".option-card"))
+                        link -> assertThat(awaitDesigns(browser.follow(link)).texts(".option-result"))
                                 .isNotEmpty());
     }
 

@@ -138,7 +138,11 @@ class ServerPolicyFlowTest extends FlowFixture {
     void aRequiredSituationThatIsNotSelectedLeadsToTheRequirements() {
         restartWith(Optional.of("format: faultline/policy/1\nneeds: { siteDisaster: { rpo: 5m } }"));
         for (FlowStep step : List.of(FlowStep.OPTIONS, FlowStep.DECISION)) {
-            SimulatedBrowser browser = advisor(SCENARIO, step).press("Select Site failure under Requirements");
+            SimulatedBrowser browser = advisor(SCENARIO, step);
+            if (step == FlowStep.OPTIONS) {
+                pressCell(browser, "Policy", 0);
+            }
+            browser.press("Select Site failure under Requirements");
             assertThat(state(browser).section()).isEqualTo(FlowStep.REQUIREMENTS.segment());
         }
     }

@@ -28,13 +28,13 @@ class AddedOptionsTest extends FlowFixture {
     }
 
     @Test
-    void assessAddsACardThatTheLinkKeepsUntilItIsRemoved() {
+    void assessAddsAColumnThatTheLinkKeepsUntilItIsRemoved() {
         SimulatedBrowser browser = advisor(scenario(""), FlowStep.OPTIONS);
-        assertThat(cards(browser)).containsExactly(AZURE, REPLICA);
+        assertThat(columns(browser)).containsExactly(AZURE, REPLICA);
         assertThat(browser.texts(".other-options-note")).isEmpty();
 
         awaitDesigns(openOthers(browser).press("Assess: " + STRETCH));
-        assertThat(cards(browser)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(columns(browser)).containsExactly(AZURE, REPLICA, STRETCH);
         assertThat(browser.texts(".selected .option-name"))
                 .singleElement()
                 .asString()
@@ -44,35 +44,35 @@ class AddedOptionsTest extends FlowFixture {
 
         browser.press("Close").press("Select: " + STRETCH);
         SimulatedBrowser reopened = advisor(state(browser).linkQuery(), FlowStep.OPTIONS);
-        assertThat(cards(reopened)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(columns(reopened)).containsExactly(AZURE, REPLICA, STRETCH);
         assertThat(reopened.texts(".selected h2")).containsExactly(STRETCH);
 
         assertThat(openOthers(browser).text()).contains("to this list and deselects it.");
         awaitDesigns(browser.press("Assess: " + VOLUMES));
-        assertThat(cards(browser)).containsExactly(AZURE, REPLICA, VOLUMES);
+        assertThat(columns(browser)).containsExactly(AZURE, REPLICA, VOLUMES);
         awaitDesigns(browser.press("Remove: " + VOLUMES));
-        assertThat(cards(browser)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(columns(browser)).containsExactly(AZURE, REPLICA, STRETCH);
         awaitDesigns(browser.press("Remove: " + STRETCH));
         assertThat(state(browser).inputs().given()).isEqualTo(scenario(""));
         assertThat(goTo(browser, FlowStep.REQUIREMENTS).text()).contains(REPLICA + " has no open question");
     }
 
     @Test
-    void participantsSeeTheCardAndCannotRemoveIt() {
+    void participantsSeeTheColumnAndCannotRemoveIt() {
         SimulatedBrowser facilitator = workshop(scenario(""), FlowStep.OPTIONS);
         SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.OPTIONS);
 
         awaitDesigns(openOthers(facilitator).press("Assess: " + STRETCH));
 
-        participant.await(() -> assertThat(cards(participant)).containsExactly(AZURE, REPLICA, STRETCH));
-        assertThat(participant.texts(".option-name")).noneMatch(text -> text.contains("Remove"));
+        participant.await(() -> assertThat(columns(participant)).containsExactly(AZURE, REPLICA, STRETCH));
+        assertThat(participant.texts(".option-result")).noneMatch(text -> text.contains("Remove"));
         assertThat(openOthers(participant).texts(".other-option-lines").getFirst())
                 .contains(VOLUMES)
                 .doesNotContain("Assess");
     }
 
     @Test
-    void addingAndRemovingACardKeepsPositionsAndTheSelectedDesign() {
+    void addingAndRemovingAColumnKeepsPositionsAndTheSelectedDesign() {
         SimulatedBrowser facilitator = workshop(scenario(""), FlowStep.OPTIONS).press("Select: " + REPLICA);
         SimulatedBrowser participant = participant(facilitator, "Ines", FlowStep.DECISION)
                 .press("State your position")
@@ -85,7 +85,7 @@ class AddedOptionsTest extends FlowFixture {
         awaitDesigns(openOthers(facilitator).press("Assess: " + VOLUMES));
         awaitDesigns(facilitator.press("Remove: " + VOLUMES));
 
-        assertThat(cards(facilitator)).containsExactly(AZURE, REPLICA, STRETCH);
+        assertThat(columns(facilitator)).containsExactly(AZURE, REPLICA, STRETCH);
         assertThat(facilitator.texts(".selected h2")).containsExactly(REPLICA);
         assertThat(state(facilitator).inputs().revision())
                 .as("Records and rehearsals are current while the revision stays")
@@ -102,7 +102,7 @@ class AddedOptionsTest extends FlowFixture {
         SimulatedBrowser browser = advisor(scenario(", architecture: stretchCluster"), FlowStep.OPTIONS);
         assertThat(browser.texts(".selected h2")).containsExactly(STRETCH);
         assertThat(browser.text()).contains("your choice");
-        assertThat(browser.texts(".option-name").get(1)).contains(AZURE, "Recommended");
+        assertThat(browser.texts(".is-design .option-name").get(1)).contains(AZURE, "Recommended");
 
         awaitDesigns(browser.press("Return to the recommendation"));
         assertThat(browser.texts(".selected h2")).containsExactly(AZURE);
@@ -124,7 +124,7 @@ class AddedOptionsTest extends FlowFixture {
     }
 
     @Test
-    void aDesignWithoutACardHasTheReasonOfTheRecord() {
+    void aDesignWithoutAColumnHasTheReasonOfTheRecord() {
         SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                         needs: {unplannedHostFailure: {rto: 10m}, siteDisaster: {rpo: 15m, rto: 4h}}
                         have: {hosts: 3, hostMemory: 256GB, vmMemory: 48GB, vmCount: 4, vmStorage: 1TB, windows: 2025,
@@ -133,21 +133,24 @@ class AddedOptionsTest extends FlowFixture {
                         target: {compare: [storageReplica, stretchCluster, siteRecovery]}
                         """), FlowStep.OPTIONS);
         openOthers(browser).press("Select: " + STRETCH);
-        List<String> cards = cards(browser);
+        List<String> columns = columns(browser);
         String list = openOthers(browser).texts(".other-option-lines").getFirst();
         assertThat(new DecisionReasons(state(browser).summary(), 0).rejected())
-                .filteredOn(option -> option.design().isPresent() && !cards.contains(option.name()))
+                .filteredOn(option -> option.design().isPresent() && !columns.contains(option.name()))
                 .isNotEmpty()
                 .allSatisfy(option -> assertThat(list)
                         .contains(option.name() + ": " + option.reason().orElseThrow()));
     }
 
     private static SimulatedBrowser openOthers(SimulatedBrowser browser) {
-        return browser.press(browser.texts(".options-toolbar .flow-link").getLast());
+        return browser.press(browser.texts("button").stream()
+                .filter(text -> text.startsWith("Other options"))
+                .findFirst()
+                .orElseThrow());
     }
 
-    private static List<String> cards(SimulatedBrowser browser) {
-        return browser.texts(".option-name h2");
+    private static List<String> columns(SimulatedBrowser browser) {
+        return browser.texts(".is-design h2");
     }
 
     /// Returns a scenario whose recommendation is Unknown, because the link to Azure is not stated.

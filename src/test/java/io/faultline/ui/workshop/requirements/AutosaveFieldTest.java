@@ -22,8 +22,7 @@ class AutosaveFieldTest extends RequirementsFixture {
     @ParameterizedTest
     @CsvSource({"hostMemory, 2 TiB", "betweenSites, 10 Gbit/s", "betweenSites, 50 Mbit/s", "writes, 512 KB/s"})
     void anEntryWithAUnitDoesNotChangeHowTheNextNumberIsRead(String id, String entry) {
-        SimulatedBrowser browser =
-                open("needs: { siteDisaster: yes }\nhave: { secondSite: yes }").press("All questions");
+        SimulatedBrowser browser = open("needs: { siteDisaster: yes }\nhave: { secondSite: yes }");
         assertThat(type(browser, id, "64").isInvalid()).isFalse();
         Scenario first = given(browser);
 
@@ -41,7 +40,7 @@ class AutosaveFieldTest extends RequirementsFixture {
                 .fill("Site failure RTO", "120");
         check(browser, "unplannedHostFailure-wanted", false);
         editElsewhere(browser, latest -> latest.with("vmCount", "9"));
-        browser.await(() -> assertThat(browser.text()).contains("Your hardware").doesNotContain("Another editor"));
+        browser.await(() -> assertThat(browser.text()).contains("9 VMs").doesNotContain("Another editor"));
 
         editElsewhere(browser, _ -> scenario("needs: { siteDisaster: { rto: 1h } }"));
 
@@ -64,9 +63,8 @@ class AutosaveFieldTest extends RequirementsFixture {
 
     @Test
     void anEditorInAFieldLearnsOfTheValueThatTypingWouldReplace() {
-        SimulatedBrowser browser = enterHardware(
-                        workshop(scenario("needs: { unplannedHostFailure: yes }"), FlowStep.REQUIREMENTS))
-                .press("All questions");
+        SimulatedBrowser browser =
+                enterHardware(workshop(scenario("needs: { unplannedHostFailure: yes }"), FlowStep.REQUIREMENTS));
         focus(browser, type(browser, "vmCount", "12"));
         assertThat(browser.text()).doesNotContain("Another editor");
 
@@ -81,9 +79,8 @@ class AutosaveFieldTest extends RequirementsFixture {
 
     @Test
     void aPeakThatContradictsTheAverageGetsAWarning() {
-        SimulatedBrowser browser =
-                open("needs: { siteDisaster: yes }\nhave: { secondSite: yes, writes: 50MB/s, averageWrites: 100GB/day }")
-                        .press("All questions");
+        SimulatedBrowser browser = open(
+                "needs: { siteDisaster: yes }\nhave: { secondSite: yes, writes: 50MB/s, averageWrites: 100GB/day }");
 
         assertThat(type(browser, "peakDuration", "08:00:00").getHelperText()).contains("1.4 TB", "100 GB");
         assertThat(type(browser, "peakDuration", "00:30:00").getHelperText()).isNullOrEmpty();

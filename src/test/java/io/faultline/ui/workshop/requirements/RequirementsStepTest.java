@@ -5,9 +5,11 @@ import static io.faultline.ui.advisor.FormInputs.scenario;
 import static io.faultline.ui.workshop.flow.FlowStep.REQUIREMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.textfield.TextField;
 import io.faultline.advisor.Scenario;
 import io.faultline.planning.environment.TestInventories;
+import io.faultline.ui.advisor.FormInputs;
 import io.faultline.ui.flows.SimulatedBrowser;
 import io.faultline.ui.workshop.flow.FlowStep;
 import java.util.List;
@@ -21,12 +23,13 @@ class RequirementsStepTest extends RequirementsFixture {
     }
 
     @Test
-    void aSimpleQuestionIsEnteredOnTheStep() {
+    void aSimpleQuestionGetsItsAnswerBesideTheForm() {
         SimulatedBrowser browser = open("needs: { siteDisaster: no }")
                 .fill("Host failure RTO", "10")
                 .fill("Hosts at the primary site", "3")
-                .fill("Number of VMs", "20")
-                .press("Yes");
+                .fill("Number of VMs", "20");
+        Component storage = find(browser, Component.class, "sharedStorage");
+        act(browser, _ -> FormInputs.press(storage, "Yes"));
         assertThat(given(browser))
                 .isEqualTo(
                         scenario(
@@ -56,7 +59,7 @@ class RequirementsStepTest extends RequirementsFixture {
         blur(browser, hosts);
         browser.fill("Expected growth", "20");
         assertThat(hosts.getValue()).isEqualTo("many");
-        assertThat(browser.texts(".field-error")).anyMatch(error -> error.contains("“many” is not a whole number"));
+        assertThat(hosts.getErrorMessage()).contains("“many” is not a whole number");
         assertThat(given(browser)).isEqualTo(scenario("needs: {}\nhave: { hosts: 3, growthPercent: 20 }"));
         assertThat(goTo(browser, FlowStep.OPTIONS).texts("vaadin-notification")).hasSize(1);
     }
@@ -86,7 +89,7 @@ class RequirementsStepTest extends RequirementsFixture {
 
     @Test
     void theFocusedFieldShowsAnotherEditorsValueOnlyAfterItIsLeft() {
-        SimulatedBrowser browser = workshop(scenario("needs: {}\nhave: { hosts: 3 }"), REQUIREMENTS);
+        SimulatedBrowser browser = enterHardware(workshop(scenario("needs: {}\nhave: { hosts: 3 }"), REQUIREMENTS));
         TextField hosts = field(browser, "hosts");
         focus(browser, hosts);
         act(
@@ -120,11 +123,8 @@ class RequirementsStepTest extends RequirementsFixture {
         assertThat(first).startsWith("hostMemory", "vmMemory");
         TextField memory = type(browser, "hostMemory", "256");
         awaitDesigns(browser.fill("Total VM memory", "300"));
-        assertThat(questions(browser)).isEqualTo(first);
+        assertThat(questions(browser)).startsWith(first.toArray(String[]::new));
         assertThat(field(browser, "hostMemory")).isSameAs(memory);
-        List<String> second = questions(browser.press("Next questions"));
-        assertThat(second).isNotEmpty().doesNotContain("hostMemory", "vmMemory");
-        assertThat(questions(browser.press("Next questions"))).isNotEqualTo(second);
     }
 
     @Test
@@ -140,9 +140,9 @@ class RequirementsStepTest extends RequirementsFixture {
     @Test
     void aDesignThatBuysASecondSiteFirstAsksWhetherThereIsOne() {
         String yaml = "needs: { siteDisaster: { rpo: 15m } }\ntarget: replace\nhave: { vmMemory: 200GB, azure: no";
-        assertThat(open(yaml + " }").attributes(".key-questions .flow-segments", "id"))
+        assertThat(open(yaml + " }").attributes(".first-questions .flow-segments", "id"))
                 .contains("secondSite");
-        assertThat(open(yaml + ", secondSite: no }").attributes(".key-questions .flow-segments", "id"))
+        assertThat(open(yaml + ", secondSite: no }").attributes(".first-questions .flow-segments", "id"))
                 .doesNotContain("secondSite");
     }
 
@@ -154,6 +154,6 @@ class RequirementsStepTest extends RequirementsFixture {
     }
 
     private static List<String> questions(SimulatedBrowser browser) {
-        return browser.attributes(".key-questions vaadin-text-field", "id");
+        return browser.attributes(".first-questions vaadin-text-field", "id");
     }
 }

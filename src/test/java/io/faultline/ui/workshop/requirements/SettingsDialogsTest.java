@@ -28,11 +28,11 @@ class SettingsDialogsTest extends RequirementsFixture {
 
     @Test
     void aValueThatIsInvalidInCombinationSavesOnceTheOtherIsCorrected() {
-        SimulatedBrowser browser = open("needs: {}\ntarget: { hostSockets: 4 }").press("Edit hardware");
+        SimulatedBrowser browser = open("needs: {}\ntarget: { hostSockets: 4 }");
         TextField cores = type(browser, "target-hostCores", "18");
         assertThat(cores.getErrorMessage()).contains("18 cores per host cannot be divided among 4 sockets");
         assertThat(given(browser).target().values().has(HOST_CORES)).isFalse();
-        browser.fill("Sockets per host", "2");
+        type(browser, "target-hostSockets", "2");
         assertThat(cores.isInvalid()).isFalse();
         assertThat(given(browser)).isEqualTo(scenario("needs: {}\ntarget: { hostSockets: 2, hostCores: 18 }"));
     }
@@ -51,7 +51,8 @@ class SettingsDialogsTest extends RequirementsFixture {
     void anEditedConfigurationIsJudgedAsItIs() {
         SimulatedBrowser browser = open("""
                 needs: { unplannedHostFailure: { rto: 10m }, noExternalSan: yes }
-                have: { vmCount: 12, vcpus: 48, vmMemory: 600GB, vmStorage: 4TB }""").press("Edit hardware").press("Fill in from the selected design");
+                have: { vmCount: 12, vcpus: 48, vmMemory: 600GB, vmStorage: 4TB }""");
+        browser.press("Fill in from the selected design");
         assertThat(shown(field(browser, "target-hostMemory"))).isEqualTo("768 GB");
         type(browser, "target-hostMemory", "512");
         DesignResult design = state(awaitDesigns(browser)).selectedDesign().orElseThrow();
@@ -60,11 +61,10 @@ class SettingsDialogsTest extends RequirementsFixture {
     }
 
     @Test
-    void theRecoveryLocationLeavesOutAzureIfThePolicyDoes() {
-        SimulatedBrowser browser =
-                open("needs: {}\npolicy: { allowCloudServices: no }").press("another location");
+    void theFormLeavesOutAzureIfThePolicyDoes() {
+        SimulatedBrowser browser = open("needs: {}\npolicy: { allowCloudServices: no }");
         assertThat(browser.attributes("vaadin-dialog vaadin-text-field", "id"))
-                .contains("betweenSites", "plannedSiteMove-rto")
+                .contains("betweenSites")
                 .doesNotContain("toAzure");
     }
 

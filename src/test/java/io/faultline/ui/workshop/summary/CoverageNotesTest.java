@@ -32,11 +32,9 @@ class CoverageNotesTest extends FlowFixture {
     void everyStepSaysWhomTheVerdictCoversAlsoAfterTheFailureSweep() {
         SimulatedBrowser browser = workshop(FlowStep.REQUIREMENTS);
         awaitText(browser, "for 7 of 10 VMs", "Not protected: NODE1, NODE2 and RAW1.", "run on SQL1?");
-        awaitText(
-                awaitSimulation(goTo(browser, FlowStep.OPTIONS)),
-                "Met for 7 of 10 VMs",
-                "Not covered SAN failure (3 VMs), site failure (3 VMs)",
-                "Not protected: NODE1");
+        awaitText(awaitSimulation(goTo(browser, FlowStep.OPTIONS)), "Met for 7 of 10 VMs", "Not protected: NODE1");
+        awaitText(browser.press("Why?"), "SAN failure (3 VMs), site failure (3 VMs)")
+                .press("Close");
         awaitText(goTo(browser, FlowStep.DECISION), "1 requirement met for 7 of 10 VMs", "Not protected: NODE1");
     }
 

@@ -37,7 +37,7 @@ class ScenarioAnswerCardTest extends FlowFixture {
                 .startsWith("Use ")
                 .endsWith(headline);
         assertThat(browser.texts(".answer-card dt")).hasSize(3);
-        assertThat(browser.text()).contains("Enter hosts and VMs").doesNotContain("Unknown", "assumed", "provisional");
+        assertThat(browser.text()).contains("Describe environment").doesNotContain("Unknown", "assumed", "provisional");
         List<String> links = browser.attributes(".technology-links a", "href");
         assertThat(browser.attributes(".technology-links a", "target")).containsOnly("_blank");
         assertThat(links).endsWith("/?lab=" + lab);
@@ -52,9 +52,10 @@ class ScenarioAnswerCardTest extends FlowFixture {
         assertThat(browser.texts(".answer-design")).containsExactly("Together: Cluster with Replica");
         assertThat(browser.texts(".recommendation-results li")).isEmpty();
 
-        awaitDesigns(browser.press("Enter hosts and VMs").fill(ScenarioField.HOSTS.label(), "3"));
+        awaitDesigns(browser.press("Describe environment").fill(ScenarioField.HOSTS.label(), "3"))
+                .press("Close");
 
         assertThat(browser.texts(".recommendation-results li")).hasSize(2);
-        assertThat(browser.text()).doesNotContain("Enter hosts and VMs");
+        assertThat(browser.texts(".hardware-offer")).isEmpty();
     }
 }

@@ -29,7 +29,7 @@ class ImportedWorkshopTest extends TodayFixture {
         SimulatedBrowser owner = workshop(inventory("sql1,u1,8192,Prod,p1", "web,u2,8192,Prod,p2", dc), FlowStep.TODAY);
         act(owner.press("All 2 clusters"), _ -> all(Select.class).getLast().setValue("DR"))
                 .press("Close");
-        owner.press("Edit values").fill(ScenarioField.WRITES.label(), "5 MB/s");
+        owner.press("Describe environment").fill(ScenarioField.WRITES.label(), "5 MB/s");
         goTo(owner, FlowStep.REQUIREMENTS)
                 .fill("Site failure RPO", "15")
                 .press("Edit policy")

@@ -78,7 +78,7 @@ class TodayStepTest extends TodayFixture {
     @SuppressWarnings("unchecked")
     void eachClusterKeepsItsValuesAndSecondSite() {
         SimulatedBrowser owner = workshop(TWO_CLUSTERS, FlowStep.TODAY);
-        owner.press("Edit values")
+        owner.press("Describe environment")
                 .fill(ScenarioField.WRITES.label(), "5 MB/s")
                 .press("Close")
                 .press("All 2 clusters");
@@ -122,6 +122,9 @@ class TodayStepTest extends TodayFixture {
                         .isEmpty());
         assertThat(owner.text()).contains("cannot be assessed", "at most 64 nodes");
 
-        assertThat(owner.press("Describe environment").press("No").text()).contains("The hosts are not clustered");
+        assertThat(owner.press("Describe environment").attributes(".first-questions .flow-segments", "id"))
+                .containsExactly("oneCluster");
+        act(owner, state -> state.edit(scenario -> scenario.with("oneCluster", "no")));
+        assertThat(owner.press("Close").text()).contains("The hosts are not clustered");
     }
 }

@@ -20,13 +20,15 @@ abstract class DesignWhatIfFixture extends FlowFixture {
     }
 
     static SimulatedBrowser openProcessors(SimulatedBrowser browser) {
-        return browser.press(
-                state(browser).summary().designs().getFirst().cpuSummary().text());
+        return pressCell(browser, "CPU compatibility", 0);
+    }
+
+    static SimulatedBrowser openRecovery(SimulatedBrowser browser) {
+        return pressCell(browser, "Site failure", 0);
     }
 
     static SimulatedBrowser openQuorum(SimulatedBrowser browser) {
-        return browser.press(
-                state(browser).summary().designs().getFirst().quorumSummary().text());
+        return pressCell(browser, "Quorum", 0);
     }
 
     static WhatIfValues values(SimulatedBrowser browser) {

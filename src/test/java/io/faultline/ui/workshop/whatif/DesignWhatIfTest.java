@@ -39,14 +39,13 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     }
 
     @Test
-    void eachRowOpensItsPageWithTheValuesOfItsOwnCard() {
+    void eachRowOpensItsPageWithTheValuesOfItsOwnDesign() {
         SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS);
         assertThat(values(openProcessors(browser))).isEqualTo(valuesOf(browser, WhatIfTopic.CPU, 0));
-        assertThat(browser.texts(".option-card")).isEmpty();
+        assertThat(browser.texts(".option-result")).isEmpty();
         assertThat(values(browser.press("RPO and RTO"))).isEqualTo(valuesOf(browser, WhatIfTopic.RECOVERY, 0));
 
-        browser.press(BACK)
-                .press(state(browser).summary().designs().get(1).quorumSummary().text());
+        pressCell(browser.press(BACK), "Quorum", 1);
         assertThat(values(browser))
                 .isEqualTo(valuesOf(browser, WhatIfTopic.QUORUM, 1))
                 .isNotEqualTo(valuesOf(browser, WhatIfTopic.QUORUM, 0));
@@ -57,22 +56,22 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     @Test
     void theLinkKeepsTheValuesAndTheBrowserGoesBackAndForward() {
         SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS);
-        String cards = goTo(browser, FlowStep.OPTIONS).path();
-        browser.press("Data loss (RPO)").fill(RecoveryOptions.LINK.label(), "50");
+        String table = goTo(browser, FlowStep.OPTIONS).path();
+        openRecovery(browser).fill(RecoveryOptions.LINK.label(), "50");
         String page = "/" + state(browser).currentAddress();
         String answer = headline(browser);
 
         assertThat(headline(awaitDesigns(newBrowser().open(page)))).isEqualTo(answer);
-        assertThat(browser.follow(cards).texts(".option-card")).isNotEmpty();
+        assertThat(browser.follow(table).texts(".option-result")).isNotEmpty();
         assertThat(headline(browser.follow(page))).isEqualTo(answer);
         assertThat(state(browser).inputs().revision()).as("no recalculation").isOne();
     }
 
     @Test
-    void aDamagedLinkShowsTheCardsAndOneOfAnEarlierDesignItsValues() {
+    void aDamagedLinkShowsTheTableAndOneOfAnEarlierDesignItsValues() {
         String start = "/advisor?case=payroll&step=what-if";
         for (String damaged : List.of("", "&w=quorum", "&w=dns::", "&w=recovery::link%3D%25z")) {
-            assertThat(awaitDesigns(newBrowser().open(start + damaged)).texts(".option-card"))
+            assertThat(awaitDesigns(newBrowser().open(start + damaged)).texts(".option-result"))
                     .as(damaged)
                     .isNotEmpty();
         }
@@ -82,10 +81,10 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
     }
 
     @Test
-    void aValidDifferenceIsUsedAndTheCardIsRecalculated() {
+    void aValidDifferenceIsUsedAndTheDesignIsRecalculated() {
         SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS);
-        String before = browser.texts(".recovery-figures").getFirst();
-        assertThat(browser.press("Until the VMs have booted (RTO)").text()).doesNotContain(USE);
+        String before = browser.texts(".is-pictured .selected").getFirst();
+        assertThat(openRecovery(browser).text()).doesNotContain(USE);
         assertThat(browser.fill(RecoveryOptions.DECISION.label(), "soon").text())
                 .doesNotContain(USE);
         assertThat(browser.fill(RecoveryOptions.DECISION.label(), "600 s").text())
@@ -101,7 +100,7 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
         assertThat(state(browser).inputs().given().have().get(ScenarioField.DECISION))
                 .contains(Duration.ofMinutes(5));
         assertThat(before).contains("about 12 min");
-        assertThat(browser.texts(".recovery-figures").getFirst()).contains("about 7 min");
+        assertThat(browser.texts(".is-pictured .selected").getFirst()).contains("about 7 min");
         assertThat(notice(goTo(goTo(browser, FlowStep.DECISION), FlowStep.OPTIONS)))
                 .isEmpty();
     }
@@ -120,7 +119,7 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
 
     @Test
     void theScenarioSuppliesTheDisabledRules() {
-        SimulatedBrowser browser = advisor("case=payroll", FlowStep.OPTIONS).press("Data loss (RPO)");
+        SimulatedBrowser browser = openRecovery(advisor("case=payroll", FlowStep.OPTIONS));
         String answer = headline(browser);
         FlowState state = state(browser);
         String rule = WhatIfTopic.RECOVERY
@@ -147,7 +146,7 @@ class DesignWhatIfTest extends DesignWhatIfFixture {
 
     @Test
     void aVisitorReturnsToTheSimulatorDialogAfterSigningIn() {
-        SimulatedBrowser visitor = advisor("case=payroll", FlowStep.OPTIONS).press("Data loss (RPO)");
+        SimulatedBrowser visitor = openRecovery(advisor("case=payroll", FlowStep.OPTIONS));
         String address = "/" + state(visitor).currentAddress() + "&simulate=1";
         assertThat(newLearner("Returning").open(address).texts("button")).contains("Open the sandbox");
     }
@@ -163,7 +162,7 @@ needs: { siteDisaster: { rpo: 15m, rto: 4h } }
 have: { hosts: 2, vmCount: 10, secondSite: yes, secondSiteHosts: 1, secondSiteCapacity: yes, azure: no,
   betweenSites: 200Mbit/s, writes: 15MB/s }"""), FlowStep.OPTIONS);
 
-        set(browser.press("Data loss (RPO)"), RecoveryOptions.RPO, "6m").press(USE);
+        set(openRecovery(browser), RecoveryOptions.RPO, "6m").press(USE);
 
         assertThat(notice(browser)).contains("6 min", "30 s");
     }

@@ -45,13 +45,13 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
         assertThat(values(facilitator.open(facilitator.path()))).isEqualTo(values(ines));
 
         goTo(facilitator, FlowStep.DECISION);
-        ines.await(() -> assertThat(ines.texts(".option-card")).isNotEmpty());
+        ines.await(() -> assertThat(ines.texts(".option-result")).isNotEmpty());
     }
 
     @Test
     void aParticipantsOwnChangesLastUntilTheFacilitatorsNext() {
         SimulatedBrowser facilitator = workshop(Founding.PAYROLL.scenario(), FlowStep.OPTIONS);
-        SimulatedBrowser ines = participant(facilitator.press("Data loss (RPO)"), "Ines", FlowStep.OPTIONS);
+        SimulatedBrowser ines = participant(openRecovery(facilitator), "Ines", FlowStep.OPTIONS);
         awaitSamePage(awaitDesigns(ines.open(ines.path())), facilitator);
 
         assertThat(ines.fill(LINK, "500").text()).doesNotContain(USE);
@@ -59,14 +59,14 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
         ines.await(() -> assertThat(state(ines).name()).isEqualTo("Birch"));
         assertThat(values(ines).get(RecoveryOptions.LINK)).contains("500");
         assertThat(values(facilitator).get(RecoveryOptions.LINK)).contains("200");
-        assertThat(ines.press(BACK).texts(".option-card")).isNotEmpty();
+        assertThat(ines.press(BACK).texts(".option-result")).isNotEmpty();
 
         awaitSamePage(ines, facilitator.fill(LINK, "400"));
 
         awaitDesigns(facilitator.press(USE));
         ines.await(() -> assertThat(state(ines).inputs().given().have().get(ScenarioField.BETWEEN_SITES))
                 .contains(400_000_000L));
-        ines.await(() -> assertThat(ines.texts(".option-card")).isNotEmpty());
+        ines.await(() -> assertThat(ines.texts(".option-result")).isNotEmpty());
     }
 
     @Test
@@ -74,7 +74,7 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
         SimulatedBrowser facilitator = workshop(Founding.PAYROLL.scenario(), FlowStep.OPTIONS);
         SimulatedBrowser ines = participant(facilitator, "Ines", FlowStep.DECISION);
 
-        facilitator.press("Data loss (RPO)");
+        openRecovery(facilitator);
         awaitText(ines, "The facilitator has opened the what-if page RPO and RTO.");
         assertThat(headline(ines)).isEmpty();
         awaitSamePage(ines.press("Show in Options"), facilitator);
@@ -85,8 +85,8 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
 
     @Test
     void theAdvisorsPageContinuesInANewWorkshop() {
-        SimulatedBrowser browser = awaitDesigns(newLearner("Consultant").open("/advisor?case=payroll"))
-                .press("Data loss (RPO)");
+        SimulatedBrowser browser =
+                openRecovery(awaitDesigns(newLearner("Consultant").open("/advisor?case=payroll")));
         browser.fill(LINK, "50").press("Invite").press("Create workshop");
 
         assertThat(browser.path()).startsWith("/workshops/");
@@ -105,5 +105,16 @@ class WorkshopWhatIfTest extends DesignWhatIfFixture {
                 .isPresent()
                 .isEqualTo(state(facilitator).whatIf()));
         assertThat(headline(participant)).isNotEmpty().isEqualTo(headline(facilitator));
+    }
+
+    @Test
+    void aPageThatWasLeftWithTheWorkshopDoesNotReplaceOptions() {
+        SimulatedBrowser facilitator = workshop(Founding.PAYROLL.scenario(), FlowStep.OPTIONS);
+        String options = facilitator.path();
+        String page = openRecovery(facilitator).path();
+        assertThat(headline(awaitDesigns(facilitator.open("/workshops").open(page))))
+                .isNotEmpty();
+        assertThat(headline(awaitDesigns(facilitator.open("/workshops").open(options))))
+                .isEmpty();
     }
 }

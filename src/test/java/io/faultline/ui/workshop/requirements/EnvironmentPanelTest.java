@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ApplicationContext;
 
-class QuestionDialogsTest extends RequirementsFixture {
+class EnvironmentPanelTest extends RequirementsFixture {
 
-    QuestionDialogsTest(ApplicationContext beans) {
+    EnvironmentPanelTest(ApplicationContext beans) {
         super(beans);
     }
 
@@ -42,7 +42,7 @@ class QuestionDialogsTest extends RequirementsFixture {
                 outOfScope: old*
                 prices: { host: 9 }""");
         Scenario before = given(browser);
-        browser.press("All questions");
+
         for (String key : Holdings.KEYS) {
             if (find(browser, Component.class, key) instanceof TextField field) {
                 assertThat(type(browser, key, field.getValue() + " ").isInvalid())
@@ -64,25 +64,35 @@ class QuestionDialogsTest extends RequirementsFixture {
 
     @Test
     void searchFindsAQuestion() {
-        SimulatedBrowser browser = open("needs: {}").press("All questions").fill("Find a question", "Latency");
-        assertThat(browser.attributes(".question-sections vaadin-text-field", "id"))
+        SimulatedBrowser browser = open("needs: {}").fill("Find a question", "Latency");
+        assertThat(browser.attributes(".environment-form .field-grid vaadin-text-field", "id"))
                 .containsExactly("roundTrip");
         assertThat(shown(type(browser, "roundTrip", "5"))).isEqualTo("5 ms");
         assertThat(browser.fill("Find a question", "zebra").text()).contains("No question matches.");
     }
 
-    @ParameterizedTest
-    @CsvSource({"unknown, true", "no, false"})
-    void hostsAtASecondSiteImplyOneUnlessItWasDenied(String stated, boolean expected) {
-        SimulatedBrowser browser = open("needs: {}\nhave: { secondSite: " + stated + " }")
-                .press("All questions")
-                .fill("Hosts at the second site", "2");
-        assertThat(given(browser).have().get(SECOND_SITE)).contains(expected);
+    @Test
+    void hostsAtASecondSiteImplyOneAndAreNotAskedWithoutOne() {
+        assertThat(given(open("needs: {}").fill("Hosts at the second site", "2"))
+                        .have()
+                        .get(SECOND_SITE))
+                .contains(true);
+        assertThat(open("needs: {}\nhave: { secondSite: no }").attributes("vaadin-text-field", "id"))
+                .doesNotContain("secondSiteHosts");
+    }
+
+    @Test
+    void everyValueHasOneInputAlsoAtTheTop() {
+        SimulatedBrowser browser = open("needs: { siteDisaster: { rpo: 15m } }\nhave: { hosts: 3 }");
+        assertThat(browser.attributes(".first-questions vaadin-text-field", "id"))
+                .isNotEmpty();
+        assertThat(browser.attributes(".environment-form .field-grid vaadin-text-field", "id"))
+                .doesNotHaveDuplicates();
     }
 
     @Test
     void zeroHostsAtTheSecondSiteMeansThatItCannotRunTheVms() {
-        SimulatedBrowser browser = open("needs: {}").press("All questions");
+        SimulatedBrowser browser = open("needs: {}");
 
         assertThat(type(browser, "secondSiteHosts", "1001").getErrorMessage()).contains("out of range");
         assertThat(type(browser, "secondSiteHosts", "10").isInvalid()).isFalse();
@@ -99,7 +109,7 @@ class QuestionDialogsTest extends RequirementsFixture {
 
     @Test
     void aProcessorNameShowsItsGenerationOrAWarning() {
-        SimulatedBrowser browser = open("needs: {}").press("All questions");
+        SimulatedBrowser browser = open("needs: {}");
         assertThat(type(browser, "processors", "Xeon Gold 6338; Intel Xeon Z9").getHelperText())
                 .startsWith("Recognized: Intel Ice Lake; Warning:");
         assertThat(type(browser, "processors", "Ampere Altra").isInvalid()).isTrue();
@@ -111,7 +121,7 @@ class QuestionDialogsTest extends RequirementsFixture {
 
     @Test
     void purchasesAreAnySubsetNothingOrUnrestricted() {
-        SimulatedBrowser browser = open("needs: {}").press("All questions");
+        SimulatedBrowser browser = open("needs: {}");
         check(browser, "buy", true);
         assertThat(given(browser).have().get(BUY)).contains(List.of());
         check(browser, "buy-1", true);
@@ -122,7 +132,7 @@ class QuestionDialogsTest extends RequirementsFixture {
 
     @Test
     void aDriveSizeKeepsItsNumberWhenItsUnitBecomesBinary() {
-        SimulatedBrowser browser = open("needs: {}").press("All questions").fill("Capacity drive size", "4");
+        SimulatedBrowser browser = open("needs: {}").fill("Capacity drive size", "4");
         assertThat(given(browser).have().get(CAPACITY_DRIVE_SIZE)).contains(4_000_000_000_000L);
         Component decimal = find(browser, Component.class, "decimalDriveSizes");
         act(browser, _ -> FormInputs.press(decimal, "No"));
@@ -132,8 +142,7 @@ class QuestionDialogsTest extends RequirementsFixture {
 
     @Test
     void valuesOfTheInventoryAreShownAndNotAsked() {
-        SimulatedBrowser browser =
-                workshop(TestInventories.cluster(3, 6), REQUIREMENTS).press("All questions");
+        SimulatedBrowser browser = enterHardware(workshop(TestInventories.cluster(3, 6), REQUIREMENTS));
         assertThat(browser.text()).contains("Hosts at the primary site 3 (from the inventory)");
         assertThat(browser.attributes("vaadin-text-field", "id"))
                 .contains("writes")
@@ -146,7 +155,8 @@ class QuestionDialogsTest extends RequirementsFixture {
                 needs: { siteDisaster: { rpo: 15m, rto: 4h } }
                 have: { hosts: 3, vmCount: 90, secondSite: yes, betweenSites: 100Mbit/s }
                 policy: { allowCloudServices: no }"""), "peak write rate");
-        assertThat(browser.attributes("vaadin-dialog vaadin-text-field", "id")).containsExactly("writes");
+        assertThat(browser.attributes(".first-questions vaadin-text-field", "id"))
+                .containsExactly("writes");
         type(browser, "writes", "2");
         assertThat(state(awaitDesigns(browser)).selectedDesign().orElseThrow().questions())
                 .noneMatch(check -> check.text().contains("peak write rate"));
@@ -170,7 +180,7 @@ class QuestionDialogsTest extends RequirementsFixture {
     private static SimulatedBrowser answer(SimulatedBrowser browser, String words) {
         return act(
                 browser,
-                state -> QuestionDialog.open(
+                state -> EnvironmentPanel.open(
                         state,
                         state.selectedDesign().orElseThrow().questions().stream()
                                 .filter(check -> check.text().contains(words))
