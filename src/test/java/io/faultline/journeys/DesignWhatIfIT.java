@@ -17,7 +17,7 @@ class DesignWhatIfIT extends Journey {
         var whatIf = new WhatIfScreen(page);
         Locator decision = page.locator("#decision input");
         open("/advisor?case=payroll");
-        whatIf.pressByKeyboard(page.locator(".is-pictured button.cell-result").first());
+        whatIf.pressByKeyboard(page.locator(".is-pictured .selected button.cell-result"));
         decision.fill("5");
         assertThat(page).hasURL(Pattern.compile("decision%3D5%26"));
 

@@ -98,9 +98,11 @@ final class InterruptedWorkshop {
         page.waitForFileChooser(() -> mouse.act(flow.button("Upload inventory")))
                 .setFiles(workbook);
         assertThat(page.locator("main")).containsText("VMs in scope");
-        mouse.act(flow.link("Requirements"));
-        assertThat(flow.field("Site failure RPO")).hasValue("15");
+        mouse.act(flow.button("Describe environment"));
         mouse.act(flow.button("Replace"));
+        mouse.act(flow.button("Close"));
+        flow.goTo("Requirements");
+        assertThat(flow.field("Site failure RPO")).hasValue("15");
         mouse.act(flow.link("Options"));
         mouse.act(flow.button("Review decision"));
         flow.checkAllSteps("workbook");

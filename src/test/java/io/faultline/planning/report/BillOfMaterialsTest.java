@@ -3,11 +3,13 @@ package io.faultline.planning.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.advisor.Scenario;
+import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.environment.TestInventories;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.testing.SharedAssessments;
+import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +77,22 @@ class BillOfMaterialsTest {
                     assertThat(item.quantity()).isEqualTo(packs);
                     assertThat(item.specification()).startsWith(specification);
                 });
+    }
+
+    @Test
+    void anUnpricedLineBlocksTheTotalOnlyIfTheTotalWouldIncludeIt() {
+        List<BillLine> items = bill(extension("1TB")).items();
+        BillLine host = items.getFirst();
+        BillLine license = items.getLast();
+        UnitPrices prices =
+                TestReports.scenario(NEEDS + "prices: { host: 100 }").prices();
+
+        assertThat(BillOfMaterials.of("", prices, List.of(host, license), "", List.of())
+                        .total())
+                .isEmpty();
+        assertThat(BillOfMaterials.of("", prices, List.of(host, license.with(BillLine.Flag.DISPUTED)), "", List.of())
+                        .total())
+                .contains(new BigDecimal("100.00"));
     }
 
     @Test

@@ -84,6 +84,9 @@ class GroupFrequencyTest {
                 .extracting(DesignCondition::text)
                 .containsSubsequence(
                         "Set the replication frequency to 30 s for Orders.", "Keep Other VMs at a frequency of 5 min.");
+        assertThat(design.conditions())
+                .filteredOn(condition -> condition.text().contains("Orders"))
+                .allMatch(condition -> condition.detail().contains("Orders"));
         assertThat(AssessmentJson.design(design).get("requirements"))
                 .extracting(
                         requirement -> requirement.get("replicationFrequency").asString())

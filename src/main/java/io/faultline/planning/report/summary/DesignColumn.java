@@ -15,6 +15,7 @@ import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.result.diagram.FailureOutcome;
 import io.faultline.planning.result.diagram.UntargetedRecovery;
 import io.faultline.planning.result.failure.FailureImpact;
+import io.faultline.planning.result.verdict.RecoveryEstimate;
 import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.RestoreTest;
 import io.faultline.planning.result.verdict.VerdictState;
@@ -76,8 +77,16 @@ public final class DesignColumn implements ComparisonColumn {
             return "Met if " + restore.get().clause() + ".";
         }
         return open.isEmpty()
-                ? result.technology() + (result.state() == VerdictState.MET ? "" : ", after the purchases")
+                ? result.technology()
+                        + (isManual(result) ? ", started manually" : "")
+                        + (result.state() == VerdictState.MET ? "" : ", after the purchases")
                 : "Condition" + (open.size() > 1 ? " (1 of " + open.size() + ")" : "") + ": " + open.getFirst();
+    }
+
+    private static boolean isManual(RequirementSummary result) {
+        return result.verdicts().stream()
+                .flatMap(verdict -> verdict.expected().stream())
+                .anyMatch(RecoveryEstimate::isManual);
     }
 
     private ComparisonCell failure(FailedPart part) {

@@ -65,14 +65,12 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         return optional ? " Recommended; no verdict depends on it." : "";
     }
 
-    /// Returns the condition with the groups that it concerns at the end of its short sentence.
+    /// Returns the condition with the groups that it concerns, in both its sentence and its full wording.
     public DesignCondition forGroups(List<String> names) {
+        String groups = Phrases.shortList(names);
+        String named = text.substring(0, text.length() - 1) + " for " + groups + ".";
         return new DesignCondition(
-                kind,
-                text.substring(0, text.length() - 1) + " for " + Phrases.shortList(names) + ".",
-                detail,
-                rule,
-                fields);
+                kind, named, detail.equals(text) ? named : "For " + groups + ": " + detail, rule, fields);
     }
 
     /// Returns the condition with a clause after its short sentence.

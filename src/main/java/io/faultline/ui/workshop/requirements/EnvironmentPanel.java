@@ -97,6 +97,9 @@ public final class EnvironmentPanel extends FlowDialog {
         }
         var panel = new EnvironmentPanel(state);
         panel.firstTitle.setText("These answers matter most");
+        if (inputs.scenario().have().has(ScenarioField.HOSTS)) {
+            panel.firstFields.addComponentAsFirst(panel.questions.strategy().input());
+        }
         panel.replaceOpenPanel();
     }
 

@@ -27,6 +27,7 @@ final class EnvironmentQuestions {
     private final Map<ScenarioField<?>, FormQuestion> existing = new LinkedHashMap<>();
     private final Map<ScenarioField<?>, FormQuestion> planned = new LinkedHashMap<>();
     private final List<QuestionSection> sections = new ArrayList<>();
+    private final FormQuestion strategy;
     private final FormQuestion maintenanceRto;
 
     EnvironmentQuestions(FlowState state) {
@@ -41,7 +42,8 @@ final class EnvironmentQuestions {
                             inputs.target(field),
                             () -> given().target().accepts(field)));
         }
-        sections.add(NewHardwareQuestions.section(state, planned.values()));
+        strategy = NewHardwareQuestions.strategy(state);
+        sections.add(NewHardwareQuestions.section(state, strategy, planned.values()));
 
         // Unlike the checkboxes of the Requirements step, these inputs tell "no" from "unknown".
         var binder = new ScenarioBinder(state);
@@ -60,6 +62,10 @@ final class EnvironmentQuestions {
 
     List<QuestionSection> sections() {
         return sections;
+    }
+
+    FormQuestion strategy() {
+        return strategy;
     }
 
     FormQuestion maintenanceRto() {

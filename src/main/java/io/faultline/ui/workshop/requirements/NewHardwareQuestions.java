@@ -24,16 +24,24 @@ import java.util.Optional;
 final class NewHardwareQuestions {
     private NewHardwareQuestions() {}
 
+    /// Returns the question of whether the existing hosts are kept, extended or replaced.
+    static FormQuestion strategy(FlowState state) {
+        return new FormQuestion(
+                "Existing hosts: keep, extend or replace",
+                new ScenarioBinder(state)
+                        .segments(
+                                "Existing hosts",
+                                TargetProperties.strategy(),
+                                ScenarioBinder.withNone(List.of(Strategy.values())),
+                                chosen ->
+                                        chosen.map(NewHardwareQuestions::label).orElse("As needed")));
+    }
+
     /// Returns the section.
     ///
     /// @param values the questions for the fields of [TargetHardware]
-    static QuestionSection section(FlowState state, Collection<FormQuestion> values) {
+    static QuestionSection section(FlowState state, FormQuestion strategy, Collection<FormQuestion> values) {
         var binder = new ScenarioBinder(state);
-        Component strategy = binder.segments(
-                "Existing hosts",
-                TargetProperties.strategy(),
-                ScenarioBinder.withNone(List.of(Strategy.values())),
-                chosen -> chosen.map(NewHardwareQuestions::label).orElse("As needed"));
         Component architecture = binder.optionalSelect(
                 "Architecture",
                 TargetProperties.architecture(),
@@ -43,7 +51,7 @@ final class NewHardwareQuestions {
         Component storage = binder.optionalSelect(
                 "Storage type", TargetProperties.storage(), "Automatic", List.of(Storage.values()), Storage::title);
         List<FormQuestion> questions = new ArrayList<>(List.of(
-                new FormQuestion("Existing hosts: keep, extend or replace", strategy),
+                strategy,
                 new FormQuestion("Architecture", architecture),
                 new FormQuestion(
                         "Storage type",

@@ -40,9 +40,7 @@ public final class CurrentFailures extends Span {
                 follower.filter(SweepFollower::isRefused).isPresent()
                         ? ServerBusyException.MESSAGE
                         : progress.map(CurrentFailures::describe).orElse(""));
-        return progress.filter(known -> known.isFinished() && known.problem().isEmpty())
-                .map(known -> known.results().values())
-                .orElse(List.of());
+        return progress.map(SweepProgress::completeResults).orElse(List.of());
     }
 
     private void follow(Optional<AnalysisSubject> next) {

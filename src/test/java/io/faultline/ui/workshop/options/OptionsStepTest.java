@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
@@ -192,5 +193,18 @@ class OptionsStepTest extends FlowFixture {
                 .contains("copiedDisks");
         awaitDesigns(act(browser, state -> state.edit(scenario -> scenario.with("copiedDisks", "no"))));
         assertThat(browser.texts(".is-pictured .is-today").getFirst()).contains("52 VMs stay off");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, Met", "no, Not met"})
+    void todayCanMoveASiteOnlyIfItReplicates(String replicates, String verdict) {
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
+                needs: { plannedSiteMove: yes }
+                have: { hosts: 3, hostMemory: 512GB, vmCount: 12, vmMemory: 200GB, oneCluster: yes, sharedStorage: yes,
+                        witness: yes, windows: 2025, domain: yes, secondSite: yes, secondSiteHosts: 2,
+                        secondSiteHostMemory: 512GB, betweenSites: 1Gbit/s, writes: 1MB/s, copiedDisks: %s }
+                """.formatted(replicates)), FlowStep.OPTIONS);
+
+        assertThat(browser.attributes(".is-today .flow-icon", "aria-label")).startsWith(verdict);
     }
 }

@@ -91,6 +91,13 @@ class EnvironmentPanelTest extends RequirementsFixture {
     }
 
     @Test
+    void whatBecomesOfTheHostsIsAskedFirstOnceThereAreAny() {
+        assertThat(open("needs: {}\nhave: { hosts: 3 }").texts(".first-questions button"))
+                .contains("Replace");
+        assertThat(open("needs: {}").texts(".first-questions button")).doesNotContain("Replace");
+    }
+
+    @Test
     void zeroHostsAtTheSecondSiteMeansThatItCannotRunTheVms() {
         SimulatedBrowser browser = open("needs: {}");
 
