@@ -196,13 +196,14 @@ class OptionsStepTest extends FlowFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"yes, Met", "no, Not met"})
-    void todayCanMoveASiteOnlyIfItReplicates(String replicates, String verdict) {
+    @CsvSource({"unknown, Not checked", "no, Not met"})
+    void aPlannedSiteMoveFailsTodayOnlyIfReplicationIsRuledOut(String replicates, String verdict) {
         SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                 needs: { plannedSiteMove: yes }
                 have: { hosts: 3, hostMemory: 512GB, vmCount: 12, vmMemory: 200GB, oneCluster: yes, sharedStorage: yes,
                         witness: yes, windows: 2025, domain: yes, secondSite: yes, secondSiteHosts: 2,
-                        secondSiteHostMemory: 512GB, betweenSites: 1Gbit/s, writes: 1MB/s, copiedDisks: %s }
+                        secondSiteHostMemory: 512GB, betweenSites: 1Gbit/s, writes: 1MB/s, roundTrip: 2ms, vmStorage: 1TB,
+                        datacenterEdition: yes, copiedDisks: %s }
                 """.formatted(replicates)), FlowStep.OPTIONS);
 
         assertThat(browser.attributes(".is-today .flow-icon", "aria-label")).startsWith(verdict);
