@@ -2,6 +2,7 @@ package io.faultline.planning.design;
 
 import static io.faultline.advisor.ScenarioField.BACKUP_INTERVAL;
 import static io.faultline.advisor.ScenarioField.COPIED_DISKS;
+import static io.faultline.advisor.ScenarioField.SECOND_SITE_HOSTS;
 
 import io.faultline.advisor.ActualEnvironment;
 import io.faultline.advisor.ActualEnvironment.ActualHost;
@@ -96,7 +97,7 @@ public final class CurrentDesign {
         Technology betweenSites = null;
         if (replicas == ReplicaTarget.SECONDARY_SITE) {
             betweenSites = Technology.HYPER_V_REPLICA;
-        } else if (scenario.have().told(COPIED_DISKS) == Told.YES && topology.secondaryHosts() > 0) {
+        } else if (scenario.have().told(COPIED_DISKS) == Told.YES && hasSecondSiteHosts(scenario, topology)) {
             betweenSites = Technology.STORAGE_REPLICA;
         }
         return switch (need) {
@@ -130,6 +131,13 @@ public final class CurrentDesign {
                 yield betweenSites == null && scenario.have().has(BACKUP_INTERVAL) ? Technology.BACKUP : betweenSites;
             }
         };
+    }
+
+    /// The topology of a typed environment has a second site only once a technology uses it.
+    private static boolean hasSecondSiteHosts(Scenario scenario, Topology topology) {
+        return topology.secondaryHosts() > 0
+                || (!scenario.actual().layout().current()
+                        && scenario.have().get(SECOND_SITE_HOSTS).orElse(0) > 0);
     }
 
     static Topology topology(Scenario scenario) {

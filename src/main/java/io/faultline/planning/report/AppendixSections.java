@@ -30,12 +30,8 @@ record AppendixSections(SectionWriter out) {
                         && section.blocks().stream().noneMatch(ReportBlock.ScenarioFile.class::isInstance))
                 .map(ReportSection::title)
                 .collect(Collectors.joining("; ", "Contents: ", "."));
-        String omitted = out.isFull()
-                ? ""
-                : " The Markdown download of this record adds the rule IDs, the lists of VMs, the limits, the sources and the"
-                        + " scenario file.";
         return Stream.concat(
-                        Stream.of(new ReportSection(2, "Appendix", List.of(new ReportBlock.Prose(contents + omitted)))),
+                        Stream.of(new ReportSection(2, "Appendix", List.of(new ReportBlock.Prose(contents)))),
                         sections.stream())
                 .toList();
     }

@@ -9,6 +9,7 @@ import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
+import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.Origin;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.report.ReportBlock.TableRow;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -195,17 +197,19 @@ public final class DecisionReport {
         out.subsection("Workloads");
         out.table(
                 List.of("Workload", "Type", "VMs", "Memory", "Peak writes"),
-                design.scenario().workloads().stream()
-                        .map(workload -> TableRow.of(
-                                workload.name(),
-                                ScenarioTerms.kind(workload.kind()),
-                                workload.vms().optional().map(Units::count).orElse(UNKNOWN),
-                                workload.memory().optional().map(Units::size).orElse(UNKNOWN),
-                                workload.writes()
-                                        .optional()
-                                        .map(Units::byteRate)
-                                        .orElse(UNKNOWN)))
+                design.design().groups().stream()
+                        .filter(group -> !group.name().isEmpty())
+                        .map(group -> TableRow.of(
+                                group.name(),
+                                ScenarioTerms.kind(group.kind()),
+                                describe(group.workload().count(), Units::count),
+                                describe(group.memory(), Units::size),
+                                describe(group.writes(), Units::byteRate)))
                         .toList());
+    }
+
+    private static String describe(GroupFigure figure, LongFunction<String> format) {
+        return figure.isExact() ? format.apply(figure.amount()) : UNKNOWN;
     }
 
     private void requirements(Optional<DesignProof> proof, long seed) {

@@ -76,12 +76,7 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
     private static Optional<List<RequirementVerdict>> dependents(DesignResult design, DesignCondition condition) {
         return switch (condition.kind()) {
             case CHANGE ->
-                Optional.of(dependingOn(
-                                design,
-                                change -> DesignCondition.of(change)
-                                        .filter(own -> own.detail().equals(condition.detail()))
-                                        .isPresent(),
-                                false))
+                Optional.of(dependingOn(design, condition.changes()::contains, false))
                         .filter(verdicts -> !verdicts.isEmpty());
             case LIMIT ->
                 Optional.of(select(
@@ -194,8 +189,7 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
     }
 
     /// Returns a verdict with the numbers of its conditions, such as `Met if 1, 3`. One that is Met cites what it
-    /// shares
-    /// with another, such as `Met, given 1`.
+    /// shares with another, such as `Met, given 1`.
     public String describe(RequirementVerdict verdict) {
         return describe(verdict.finalVerdict(), List.of(verdict));
     }

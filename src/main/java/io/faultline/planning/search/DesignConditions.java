@@ -32,7 +32,7 @@ final class DesignConditions {
 
     private DesignConditions() {}
 
-    /// Returns the conditions with those that can still overturn a verdict first, because a card shows only one. The
+    /// Returns the conditions with those that can still overturn a verdict first, because a cell shows only one. The
     /// notes on the hosts, the work in the order of the setup and the checks of owned equipment follow.
     static List<DesignCondition> of(
             InfrastructureDesign design,
@@ -73,7 +73,7 @@ final class DesignConditions {
                                 .map(DesignConditions::ofNote))
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(
-                        DesignCondition::text, Function.identity(), DesignConditions::merge, LinkedHashMap::new))
+                        DesignCondition::text, Function.identity(), DesignCondition::merge, LinkedHashMap::new))
                 .values()
                 .stream()
                 .toList();
@@ -89,7 +89,9 @@ final class DesignConditions {
                 .sorted(Change.IN_SETUP_ORDER)
                 .flatMap(change -> DesignCondition.of(change).stream()
                         .map(condition -> change.kind() == ChangeKind.WITNESS
-                                ? markIfOptional(condition.withReason(witnessReason(design)), change, requirements)
+                                ? condition
+                                        .withReason(witnessReason(design))
+                                        .withDetail(DesignCondition.remarkIfOptional(change, requirements))
                                 : change.values().has(ScenarioField.REPLICATION_FREQUENCY)
                                         ? withGroups(condition, design)
                                         : condition));
@@ -105,12 +107,6 @@ final class DesignConditions {
                 .map(VmGroup::name)
                 .toList();
         return names.isEmpty() || names.size() == design.groups().size() ? condition : condition.forGroups(names);
-    }
-
-    private static DesignCondition markIfOptional(
-            DesignCondition condition, Change witness, List<RequirementVerdict> requirements) {
-        String detail = condition.detail() + DesignCondition.remarkIfOptional(witness, requirements);
-        return new DesignCondition(condition.kind(), condition.text(), detail, condition.rule(), condition.fields());
     }
 
     private static String witnessReason(InfrastructureDesign design) {
@@ -129,17 +125,6 @@ final class DesignConditions {
     private static DesignCondition ofNote(PurchaseNote note) {
         boolean remark = note.kind() == PurchaseNote.Kind.HOST_ADVICE || note.kind() == PurchaseNote.Kind.PREPARATION;
         return new DesignCondition(remark ? Kind.REMARK : Kind.EQUIPMENT, note.summary(), note.text(), "", List.of());
-    }
-
-    private static DesignCondition merge(DesignCondition first, DesignCondition sameText) {
-        return first.equals(sameText)
-                ? first
-                : new DesignCondition(
-                        first.kind(),
-                        first.text(),
-                        first.detail() + " " + sameText.detail(),
-                        first.rule(),
-                        first.fields());
     }
 
     /// A cluster sends and receives replicas only through its broker, also with Site Recovery.

@@ -136,7 +136,7 @@ final class CalculatedRows {
                     topic,
                     UNKNOWN,
                     topic == ResilienceTopic.SITE_FAILURE
-                            ? "Are the VMs replicated to a second site?"
+                            ? replicationQuestion()
                             : "Are the hosts clustered, and on which storage?",
                     List.of());
         }
@@ -168,6 +168,12 @@ final class CalculatedRows {
         // Every host can migrate, so that says nothing about what its owner expects.
         boolean planned = topic == ResilienceTopic.HOST_MAINTENANCE || topic == ResilienceTopic.STORAGE_MOVE;
         return row.withTechnology(technology).withSuggestion(Optional.empty(), !planned || isExpected(need));
+    }
+
+    private String replicationQuestion() {
+        return assessed.scenario().have().told(ScenarioField.COPIED_DISKS) == Told.YES
+                ? "How many hosts at the second site can start the VMs from the replicated volumes?"
+                : "Are the VMs replicated to a second site?";
     }
 
     /// The rule on restricted VMs speaks of possible owners, which only stand in for a dependency on the host.

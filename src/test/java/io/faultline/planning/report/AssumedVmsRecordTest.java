@@ -44,14 +44,15 @@ class AssumedVmsRecordTest {
         assertThat(write(PLANTS))
                 .contains("34 VMs<br/>Recovered", "Additional domain controller | Second site", "media to seed 22 TiB")
                 .contains("in each of DR01 and DR02", "room for the required 25.4 TiB", "Disk Witness", "version 2022")
-                .doesNotContain("second site: specify it", "Physical Disk", "The hosts differ", "pass-through HBA");
+                .doesNotContain(
+                        "second site: it is not known", "Physical Disk", "The hosts differ", "pass-through HBA");
     }
 
     @Test
     void ownedStorageOfUnknownSizeIsNotChecked() {
         assertThat(write(PLANTS.replace(
                         "secondSite: no", "secondSite: yes, secondSiteHosts: 2, secondSiteHostMemory: 512GB")))
-                .contains("second site: specify it");
+                .contains("second site: it is not known");
     }
 
     @Test

@@ -227,7 +227,7 @@ class ReportFormatsTest {
 
         assertThat(ReportMarkdown.write(frozen)).contains("Template: Golden.", "(FC-001)", "## Sources", "```yaml");
         assertThat(ReportMarkdown.write(frozen.asPrinted()))
-                .contains("Template: 1 VM.", "The Markdown download of this record adds")
+                .contains("Template: 1 VM.")
                 .doesNotContain("Golden", "FC-001", "## Sources", "```yaml");
     }
 }

@@ -148,12 +148,15 @@ class SignedPartPropertiesTest {
                         .isTrue();
             } else {
                 String start = work.get().text().replaceFirst("\\.$", "");
-                assertThat(printed).contains(work.get().detail());
+                // A replication frequency may go on to name its groups.
+                assertThat(printed).contains(work.get().detail().replaceFirst("\\.$", ""));
                 assertThat(!decisive || conditions.stream().anyMatch(text -> text.startsWith(start)))
                         .as(start)
                         .isTrue();
             }
         }
+        // A condition finds the verdicts that rest on it by its change.
+        design.requirements().forEach(verdict -> assertThat(design.changes()).containsAll(verdict.conditions()));
         design.limits().forEach(limit -> assertThat(conditions).anyMatch(text -> text.contains(limit.condition())));
         assertThat(DecisionReportTest.bullets(signed, "Open questions"))
                 .isEqualTo(design.questions().stream().map(Check::text).toList());

@@ -67,8 +67,9 @@ public final class CurrentCluster {
         return facts.isLayoutKnown();
     }
 
+    /// Returns whether the kind of storage is known. Hosts without a SAN may still have a pool.
     public boolean isStorageKnown() {
-        return !facts.storage().isEmpty();
+        return !facts.storage().isEmpty() && facts.sharedDisks() != Told.UNKNOWN;
     }
 
     public boolean isReplicationKnown() {

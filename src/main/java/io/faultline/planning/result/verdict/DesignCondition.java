@@ -7,6 +7,7 @@ import io.faultline.advisor.Times;
 import io.faultline.advisor.facts.CheckOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Something that must be confirmed or done, apart from the purchases, for the results of a design to hold.
 ///
@@ -14,7 +15,13 @@ import java.util.Optional;
 /// @param detail the full wording, as in the decision record
 /// @param rule the ID of the rule behind it; empty for a remark on the bill, a setting or the conversion
 /// @param fields the scenario values that would settle it; empty for work
-public record DesignCondition(Kind kind, String text, String detail, String rule, List<ScenarioField<?>> fields) {
+/// @param changes the required changes that it states; empty for any other kind
+public record DesignCondition(
+        Kind kind, String text, String detail, String rule, List<ScenarioField<?>> fields, List<Change> changes) {
+
+    public DesignCondition(Kind kind, String text, String detail, String rule, List<ScenarioField<?>> fields) {
+        this(kind, text, detail, rule, fields, List.of());
+    }
 
     /// Where a condition comes from.
     public enum Kind {
@@ -44,13 +51,13 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
         if (!change.isOnBill()
                 || change.values().has(ScenarioField.ROUND_TRIP)
                 || (change.piece() == Piece.PROCESSORS && change.values().has(ScenarioField.NEW_HOSTS))) {
-            return Optional.of(
-                    new DesignCondition(Kind.CHANGE, summarize(change) + ".", change.text() + ".", rule, List.of()));
+            return Optional.of(new DesignCondition(
+                    Kind.CHANGE, summarize(change) + ".", change.text() + ".", rule, List.of(), List.of(change)));
         }
         return change.values()
                 .get(ScenarioField.RESILIENCY)
                 .map(type -> "Create the volumes as " + type + ".")
-                .map(text -> new DesignCondition(Kind.CHANGE, text, text, rule, List.of()));
+                .map(text -> new DesignCondition(Kind.CHANGE, text, text, rule, List.of(), List.of(change)));
     }
 
     /// Returns the sentence to append to a witness that is only advised; empty for any other change.
@@ -69,14 +76,32 @@ public record DesignCondition(Kind kind, String text, String detail, String rule
     public DesignCondition forGroups(List<String> names) {
         String groups = Phrases.shortList(names);
         String named = text.substring(0, text.length() - 1) + " for " + groups + ".";
-        return new DesignCondition(
-                kind, named, detail.equals(text) ? named : "For " + groups + ": " + detail, rule, fields);
+        return withWording(named, detail.equals(text) ? named : "For " + groups + ": " + detail);
     }
 
     /// Returns the condition with a clause after its short sentence.
     public DesignCondition withReason(String clause) {
+        return withWording(text.substring(0, text.length() - 1) + ", " + clause + ".", detail);
+    }
+
+    /// Returns the condition with more text after its full wording.
+    public DesignCondition withDetail(String more) {
+        return withWording(text, detail + more);
+    }
+
+    /// Joins this condition and another that has the same short sentence.
+    public DesignCondition merge(DesignCondition other) {
         return new DesignCondition(
-                kind, text.substring(0, text.length() - 1) + ", " + clause + ".", detail, rule, fields);
+                kind,
+                text,
+                detail.equals(other.detail) ? detail : detail + " " + other.detail,
+                rule,
+                fields,
+                Stream.concat(changes.stream(), other.changes.stream()).toList());
+    }
+
+    private DesignCondition withWording(String shortSentence, String fullWording) {
+        return new DesignCondition(kind, shortSentence, fullWording, rule, fields, changes);
     }
 
     private static String summarize(Change change) {

@@ -55,6 +55,7 @@ final class CellActions {
                                 List.of(
                                         ScenarioField.SECOND_SITE,
                                         ScenarioField.COPIED_DISKS,
+                                        ScenarioField.SECOND_SITE_HOSTS,
                                         ScenarioField.SHARED_STORAGE))
                         : () -> EnvironmentPanel.open(state)));
     }

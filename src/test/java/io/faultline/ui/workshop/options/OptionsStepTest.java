@@ -195,8 +195,21 @@ class OptionsStepTest extends FlowFixture {
         assertThat(browser.texts(".is-pictured .is-today").getFirst()).contains("52 VMs stay off");
     }
 
+    @Test
+    void hostsWithoutASanHaveNoPoolTodayOnlyIfTheyAreNotClustered() {
+        String scenario = "needs: { noExternalSan: yes }\nhave: { hosts: 3, sharedStorage: no, oneCluster: %s }";
+
+        assertThat(todayOf(scenario.formatted("no"))).startsWith("Not met");
+        assertThat(todayOf(scenario.formatted("unknown"))).startsWith("Not checked");
+    }
+
+    private List<String> todayOf(String scenario) {
+        return advisor(AnswerFixture.scenario(scenario), FlowStep.OPTIONS)
+                .attributes(".is-today .flow-icon", "aria-label");
+    }
+
     @ParameterizedTest
-    @CsvSource({"unknown, Not checked", "no, Not met"})
+    @CsvSource({"unknown, Not checked", "no, Not met", "yes, Met"})
     void aPlannedSiteMoveFailsTodayOnlyIfReplicationIsRuledOut(String replicates, String verdict) {
         SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
                 needs: { plannedSiteMove: yes }
