@@ -6,7 +6,6 @@ import io.faultline.advisor.Scenario;
 import io.faultline.advisor.Times;
 import io.faultline.blueprint.Blueprint;
 import io.faultline.console.Variables;
-import io.faultline.fabric.VmId;
 import io.faultline.kernel.SimTime;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.verdict.RequirementVerdict;
@@ -25,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,9 +50,8 @@ public final class RunbookRun implements AutoCloseable {
     private @Nullable ScriptExecution execution;
     private SimTime started = SimTime.ZERO;
     private Variables console = ScriptExecution.newConsole();
-    private @Nullable ScriptExecution returning;
-    private final Set<VmId> returned = new HashSet<>();
-    private boolean restoresPlacement;
+    private @Nullable ProcedureCleanup cleanup;
+    private @Nullable ScriptExecution cleanupScript;
     private boolean failed;
     private int done;
 
@@ -104,8 +101,8 @@ public final class RunbookRun implements AutoCloseable {
         if (procedures.size() == plan.procedures().size()) {
             return false;
         }
-        if (restoresPlacement) {
-            restorePlacement();
+        if (cleanup != null) {
+            cleanUp(cleanup);
             return true;
         }
         ProcedurePlan procedure = plan.procedures().get(procedures.size());
@@ -124,8 +121,10 @@ public final class RunbookRun implements AutoCloseable {
             console = ScriptExecution.newConsole();
             steps.clear();
             monitor = null;
-            returned.clear();
-            restoresPlacement = !failed && ENDS_IN_SERVICE.contains(procedure.kind());
+            boolean inService = ENDS_IN_SERVICE.contains(procedure.kind());
+            cleanup = !failed && (inService || procedure.kind() == ProcedurePlan.Kind.SETUP)
+                    ? new ProcedureCleanup(plan.moves().filter(_ -> inService))
+                    : null;
         } else if (running == null) {
             begin(procedure, procedure.steps().get(steps.size()));
         } else if (!running.step()) {
@@ -137,23 +136,17 @@ public final class RunbookRun implements AutoCloseable {
         return true;
     }
 
-    /// Undoes the moves of VM load balancing during a procedure, so that the next one starts with the placement of
-    /// the design, as the failure results do.
-    private void restorePlacement() {
-        ScriptExecution move = returning;
-        if (move == null) {
-            plan.moves()
-                    .ifPresent(moves -> moves.displacedVm(stage.state(), returned)
-                            .ifPresent(vm -> {
-                                returned.add(vm.id());
-                                returning = new ScriptExecution(
-                                        stage, ScriptExecution.newConsole(), moves.returnScript(stage.state(), vm), "");
-                            }));
-            restoresPlacement = returning != null;
-        } else if (!move.step()) {
-            move.close();
-            recorder.addBetween(move.commands());
-            returning = null;
+    private void cleanUp(ProcedureCleanup pending) {
+        ScriptExecution running = cleanupScript;
+        if (running == null) {
+            cleanupScript = pending.nextScript(stage.state(), stage.now())
+                    .map(text -> new ScriptExecution(stage, ScriptExecution.newConsole(), text, ""))
+                    .orElse(null);
+            cleanup = cleanupScript == null ? null : pending;
+        } else if (!running.step()) {
+            running.close();
+            recorder.addBetween(running.commands());
+            cleanupScript = null;
         }
     }
 
@@ -282,8 +275,8 @@ public final class RunbookRun implements AutoCloseable {
         if (execution != null) {
             execution.close();
         }
-        if (returning != null) {
-            returning.close();
+        if (cleanupScript != null) {
+            cleanupScript.close();
         }
     }
 }

@@ -5,6 +5,7 @@ import static io.faultline.planning.runbook.PowerShellText.literal;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.state.FabricState;
 import io.faultline.fabric.vm.Vm;
+import io.faultline.planning.runbook.setup.ManualWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

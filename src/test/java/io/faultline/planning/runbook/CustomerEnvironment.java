@@ -15,6 +15,7 @@ import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.design.DesignVm;
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Change;
+import io.faultline.planning.runbook.setup.ManualWork;
 import io.faultline.source.Quantity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

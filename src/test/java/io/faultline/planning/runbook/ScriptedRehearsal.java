@@ -11,6 +11,7 @@ import io.faultline.planning.runbook.rehearse.RehearsalCheck;
 import io.faultline.planning.runbook.rehearse.RehearsalProgress;
 import io.faultline.planning.runbook.rehearse.RehearsalVerdict;
 import io.faultline.rehearsal.Stage;
+import io.faultline.replica.ReplicationCheck;
 import io.faultline.simulation.FabricSimulation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,6 +65,15 @@ final class ScriptedRehearsal {
         return stage.state().vms().stream()
                 .limit(vms)
                 .map(vm -> vm.owner().name())
+                .toList();
+    }
+
+    /// Returns why a replication that has not failed over is not Normal, as its primary server reports it.
+    List<String> replicationWarnings() {
+        return stage.state().replicas().current().stream()
+                .filter(replication -> replication.failover() == null)
+                .flatMap(replication ->
+                        ReplicationCheck.of(replication, replication.primary(), stage.now()).reasons().stream())
                 .toList();
     }
 

@@ -8,7 +8,6 @@ import io.faultline.fabric.storage.Volume;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.runbook.ClusterSteps;
-import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.PowerShellText;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;

@@ -6,7 +6,6 @@ import io.faultline.fabric.HostId;
 import io.faultline.fabric.cluster.Cluster;
 import io.faultline.fabric.vm.Vm;
 import io.faultline.planning.result.verdict.ChangeKind;
-import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StartingPoint;
 import io.faultline.planning.runbook.StepPlan;

@@ -3,7 +3,6 @@ package io.faultline.planning.runbook.setup;
 import io.faultline.fabric.HostId;
 import io.faultline.fabric.storage.Volume;
 import io.faultline.planning.design.HostStorage;
-import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;
 import io.faultline.replica.ReplicaReceiver;

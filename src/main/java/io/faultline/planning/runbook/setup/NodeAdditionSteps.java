@@ -8,7 +8,6 @@ import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.runbook.ClusterMoveSteps;
 import io.faultline.planning.runbook.ClusterSteps;
-import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;
 import java.util.ArrayList;

@@ -10,7 +10,6 @@ import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
-import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.ProcedurePlan;
 import io.faultline.planning.runbook.ReplicaSet;
 import io.faultline.planning.runbook.ReplicaSetupSteps;

@@ -9,7 +9,6 @@ import io.faultline.planning.result.verdict.ChangeKind;
 import io.faultline.planning.result.verdict.ChangeSite;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.runbook.ClusterSteps;
-import io.faultline.planning.runbook.ManualWork;
 import io.faultline.planning.runbook.PowerShellText;
 import io.faultline.planning.runbook.RunbookContext;
 import io.faultline.planning.runbook.StepPlan;

@@ -66,6 +66,22 @@ class OptionsStepTest extends FlowFixture {
     }
 
     @Test
+    void onlyARecoveryThatSomeoneStartsIsCalledManual() {
+        SimulatedBrowser browser = advisor(AnswerFixture.scenario("""
+                needs: { unplannedHostFailure: yes, siteDisaster: yes }
+                have: { hosts: 3, hostMemory: 512GB, vmCount: 12, vmMemory: 200GB, oneCluster: yes, sharedStorage: yes,
+                        witness: yes, windows: 2025, domain: yes, secondSite: yes, secondSiteHosts: 2, azure: no,
+                        secondSiteHostMemory: 512GB, betweenSites: 1Gbit/s, writes: 1MB/s, vmStorage: 1TB }
+                target: { architecture: clusterWithReplica }
+                """), FlowStep.OPTIONS);
+
+        assertThat(browser.texts("tbody .selected"))
+                .anySatisfy(cell -> assertThat(cell).contains("Hyper-V Replica, started manually"))
+                .anySatisfy(
+                        cell -> assertThat(cell).contains("Failover Clustering").doesNotContain("manually"));
+    }
+
+    @Test
     void aFailedRequirementStaysVisibleUnderAnotherFailure() {
         SimulatedBrowser browser =
                 advisor(AnswerFixture.scenario("""

@@ -1,4 +1,4 @@
-package io.faultline.planning.runbook;
+package io.faultline.planning.runbook.setup;
 
 import io.faultline.fabric.ClusterId;
 import io.faultline.fabric.HostId;
