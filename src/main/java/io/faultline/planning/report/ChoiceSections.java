@@ -63,7 +63,7 @@ record ChoiceSections(DecisionReasons reasons, UnitPrices prices, DecisionNotes 
     private String inFavor() {
         String found = reasons.inFavor();
         if (reasons.followsRecommendation()) {
-            return notes.reason().isBlank() ? found : "";
+            return found;
         }
         return (found + (notes.reason().isBlank() ? " No rationale is recorded." : "")).strip();
     }

@@ -21,6 +21,7 @@ import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignFindings;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TopicSummary;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.WeakPoints;
 import io.faultline.planning.result.answer.RoughEstimates;
 import io.faultline.planning.result.answer.ScenarioAnswer;
@@ -31,6 +32,7 @@ import io.faultline.planning.result.verdict.DesignFinding;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.Threshold;
+import io.faultline.planning.result.verdict.TopicVerdict;
 import io.faultline.planning.result.verdict.VerdictText;
 import io.faultline.planning.simulation.DesignProof;
 import io.faultline.planning.simulation.DesignValueRow;
@@ -182,10 +184,14 @@ public final class DecisionReport {
 
     static List<String> topics(DesignResult design, String qualifier) {
         return List.of(
-                "CPU compatibility" + qualifier + ": " + VerdictText.topic(design.cpuCompatibility()) + ". "
+                "CPU compatibility" + qualifier + ": " + describe(design.cpuCompatibility()) + ". "
                         + design.cpuCompatibility().text(),
-                "Quorum" + qualifier + ": " + VerdictText.topic(design.quorum()) + ". "
+                "Quorum" + qualifier + ": " + describe(design.quorum()) + ". "
                         + design.quorum().text());
+    }
+
+    private static String describe(TopicVerdict topic) {
+        return topic.finalState().map(ResultTable::describe).orElseGet(() -> VerdictText.topic(topic));
     }
 
     private void design() {
@@ -221,7 +227,13 @@ public final class DecisionReport {
                                 : "")
                         : "Not simulated: " + finished.problem())
                 .orElse("The verdicts are calculated; this record has no simulated runs for them."));
-        RequirementRows.write(design, proof.isPresent(), _ -> false, this::recoveryPhases, out);
+        var conditions = VerdictConditions.of(design);
+        RequirementRows.write(
+                design,
+                proof.isPresent(),
+                verdict -> conditions.describe(verdict) + RequirementRows.basis(verdict),
+                this::recoveryPhases,
+                out);
         if (design.technologies().contains(Technology.HYPER_V_REPLICA)) {
             out.prose(
                     "Expected RPO of Hyper-V Replica: "

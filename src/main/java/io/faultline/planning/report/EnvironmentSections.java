@@ -47,7 +47,10 @@ final class EnvironmentSections {
             RequirementRows.write(
                     today,
                     false,
-                    environment::assumesNoReplication,
+                    verdict -> verdict.finalVerdict()
+                            + (environment.assumesNoReplication(verdict)
+                                    ? " (assumed)"
+                                    : RequirementRows.basis(verdict)),
                     verdict -> EvidenceText.details(verdict, out::cite),
                     out);
             if (today.requirements().stream().anyMatch(environment::assumesNoReplication)) {
@@ -60,7 +63,7 @@ final class EnvironmentSections {
         out.subsection("Notes on the files");
         out.bullets(findings.inventory().stream()
                 .flatMap(read -> read.notes().stream())
-                .filter(RoutineNotes::isRoutine)
+                .filter(note -> out.isFull() && RoutineNotes.isRoutine(note))
                 .toList());
         out.subsection("Assumed for the inventory");
         out.bullets(environment.assumptions());

@@ -2,10 +2,12 @@ package io.faultline.planning.report;
 
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.inventory.Inventory;
+import io.faultline.planning.result.current.PlacedVm;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -40,14 +42,29 @@ final class InventoryText {
         return !environment.scenario().actual().hosts().isEmpty();
     }
 
+    /// Returns a clause on the VMs that run today and in no design; empty if there are none.
+    static String outOfScope(Environment environment) {
+        long count = environment.omitted().size() - uncounted(environment).size();
+        return count == 0 ? "" : ", of which the design leaves out " + Units.count(count) + " as out of scope";
+    }
+
+    /// Returns a sentence on the entries that [#size(Environment)] does not count; empty if there are none.
     static String omitted(Environment environment) {
-        Map<String, Long> counts = environment.omitted().stream()
+        Map<String, Long> counts = uncounted(environment).stream()
                 .collect(Collectors.groupingBy(Environment.OmittedVm::reason, TreeMap::new, Collectors.counting()));
         return counts.isEmpty()
                 ? ""
                 : counts.entrySet().stream()
                         .map(entry -> entry.getKey() + " (" + Units.count(entry.getValue()) + ")")
                         .collect(Collectors.joining(", ", " Not counted: ", "."));
+    }
+
+    private static List<Environment.OmittedVm> uncounted(Environment environment) {
+        Set<String> counted =
+                environment.placedVms().stream().map(PlacedVm::name).collect(Collectors.toSet());
+        return environment.omitted().stream()
+                .filter(vm -> !(vm.reason().equals(Environment.OmittedVm.OUT_OF_SCOPE) && counted.contains(vm.name())))
+                .toList();
     }
 
     static String secondSite(Environment environment) {

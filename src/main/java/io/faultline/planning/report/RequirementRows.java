@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,12 +32,12 @@ final class RequirementRows {
     private RequirementRows() {}
 
     /// @param simulated whether the table has a column for the simulated results
-    /// @param assumed whether a verdict rests on an assumption instead of a calculation
+    /// @param verdictText the content of the last column
     /// @param details the sentences below the row of a verdict
     static void write(
             DesignResult design,
             boolean simulated,
-            Predicate<RequirementVerdict> assumed,
+            Function<RequirementVerdict, String> verdictText,
             Function<RequirementVerdict, List<String>> details,
             SectionWriter out) {
         Map<Outcome, List<String>> workloads = new LinkedHashMap<>();
@@ -48,7 +47,7 @@ final class RequirementRows {
                             new Outcome(
                                     verdict.need(),
                                     VerdictText.technology(verdict),
-                                    results(verdict, simulated, assumed.test(verdict), details.apply(verdict))),
+                                    results(verdict, simulated, verdictText.apply(verdict), details.apply(verdict))),
                             _ -> new ArrayList<>())
                     .add(verdict.workload());
         }
@@ -72,6 +71,11 @@ final class RequirementRows {
                 rows);
     }
 
+    /// Returns what marks a verdict that no simulation has tested; empty for any other.
+    static String basis(RequirementVerdict verdict) {
+        return verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)";
+    }
+
     private static String title(Outcome outcome, List<String> workloads, int all) {
         String names = all > 2 && workloads.size() == all ? "all " + all + " workloads" : String.join(", ", workloads);
         return ScenarioTerms.title(outcome.need()) + (names.isEmpty() ? "" : ": " + names) + " (" + outcome.technology()
@@ -79,7 +83,7 @@ final class RequirementRows {
     }
 
     private static TableRow results(
-            RequirementVerdict verdict, boolean simulated, boolean assumed, List<String> details) {
+            RequirementVerdict verdict, boolean simulated, String verdictText, List<String> details) {
         VerdictState state = verdict.finalState();
         // A recovery time would promise the return of VMs for which memory is lacking.
         boolean lacksMemory = verdict.reasons().stream().anyMatch(reason -> reason.topic() == DesignTopic.MEMORY);
@@ -89,8 +93,7 @@ final class RequirementRows {
             String runs = VerdictText.runs(verdict);
             cells.add(VerdictText.simulated(verdict) + (runs.isEmpty() ? "" : ". " + runs));
         }
-        String basis = verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)";
-        cells.add(verdict.finalVerdict() + (assumed ? " (assumed)" : basis));
+        cells.add(verdictText);
         String note = Stream.concat(details.stream(), verdict.simulated().map(SimulatedResult::note).stream())
                 .collect(Collectors.joining(" "));
         return new TableRow(

@@ -63,7 +63,7 @@ record ResultTable(DesignResult design, UnitPrices prices, Optional<? extends Co
     }
 
     /// Only a requirement cites numbered conditions.
-    private static String describe(VerdictState state) {
+    static String describe(VerdictState state) {
         return state == VerdictState.MET_IF ? "Conditional" : state.title();
     }
 
@@ -77,7 +77,7 @@ record ResultTable(DesignResult design, UnitPrices prices, Optional<? extends Co
         if (calculated.size() == estimated.size()) {
             return estimated.isEmpty() ? "" : "The figures are calculated, not simulated.";
         }
-        return "Each figure is the worse of calculation and simulation."
+        return "Figures are the worse of calculation and simulation, rounded up."
                 + (calculated.isEmpty()
                         ? ""
                         : calculated.stream()

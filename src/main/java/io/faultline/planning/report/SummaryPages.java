@@ -130,7 +130,8 @@ record SummaryPages(
         int clusters = found.clusters().rows().size();
         return " Scope: " + environment.title()
                 + (clusters > 1 ? " (one of " + clusters + " in the inventory)" : "") + ", with "
-                + InventoryText.size(environment) + " today." + InventoryText.omitted(environment)
+                + InventoryText.size(environment) + " today" + InventoryText.outOfScope(environment) + "."
+                + InventoryText.omitted(environment)
                 + InventoryText.secondSite(environment);
     }
 

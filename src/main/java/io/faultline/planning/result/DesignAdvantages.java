@@ -8,14 +8,20 @@ import io.faultline.planning.result.verdict.RecoveryFigure;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds what one design does better than another. It compares their results and decides no verdict.
 record DesignAdvantages(DesignResult design, DesignResult other) {
 
     /// A recovery figure counts as better if it is at most this share of the other one.
     private static final double CLEARLY_SHORTER = 0.75;
+
+    /// The kinds whose noun is singular.
+    private static final Set<PurchaseKind> COUNTED =
+            EnumSet.of(PurchaseKind.HOST, PurchaseKind.CAPACITY_DRIVE, PurchaseKind.CACHE_DRIVE);
 
     /// Returns the results of the other design that are unknown or not met, where this design does better.
     List<RequirementSummary> shortfallsOfOther() {
@@ -73,7 +79,7 @@ record DesignAdvantages(DesignResult design, DesignResult other) {
                         quantity(purchases, kind) > quantity(chosen.bill().lines(), kind))
                 .filter(kind -> kind == PurchaseKind.HOST || !kind.noun().isEmpty())
                 .map(kind -> (quantity(chosen.bill().lines(), kind) > 0 ? "more " : "")
-                        + (kind == PurchaseKind.HOST ? "hosts" : kind.noun()))
+                        + (COUNTED.contains(kind) ? kind.noun() + "s" : kind.noun()))
                 .distinct()
                 .toList();
         return Optional.of("Further purchases: " + String.join(", ", nouns) + ".")

@@ -21,7 +21,7 @@ record UntypedVms(InfrastructureDesign design) {
             return Optional.empty();
         }
         String text = "the support rules for Exchange Server, SQL Server and domain controllers were not applied to "
-                + Plural.of(count, "VM") + " of the type Other. Put such servers in groups of their type.";
+                + Plural.of(count, "VM") + " that no group assigns to one of these types.";
         return Optional.of(Check.withoutRule(CheckOutcome.NOT_CHECKED, DesignTopic.OTHER, "")
                 .withText(text, "Workload types"));
     }

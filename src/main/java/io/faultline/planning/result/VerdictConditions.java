@@ -76,7 +76,8 @@ public record VerdictConditions(List<Item> items, List<DesignCondition> prerequi
     private static Optional<List<RequirementVerdict>> dependents(DesignResult design, DesignCondition condition) {
         return switch (condition.kind()) {
             case CHANGE ->
-                Optional.of(dependingOn(design, condition.changes()::contains, false))
+                Optional.of(dependingOn(
+                                design, change -> condition.changes().stream().anyMatch(change::hasSameEffect), false))
                         .filter(verdicts -> !verdicts.isEmpty());
             case LIMIT ->
                 Optional.of(select(

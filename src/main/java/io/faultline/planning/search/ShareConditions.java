@@ -18,10 +18,13 @@ import io.faultline.units.Units;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds the requirements that a design meets only if some groups have no more than their estimated share of a total.
@@ -43,26 +46,48 @@ final class ShareConditions {
 
     /// Returns what the rules report about the estimate behind a result, by its index; nothing if the totals fit.
     List<Check> of(int index) {
-        RequirementResult result = plan.designResults().get(index);
-        if (shared.isEmpty() || result.state() != VerdictState.MET || !isWorse(shared, index)) {
+        if (!restsOnShare(index)) {
             return List.of();
         }
-        List<SharedResource> deciding = shared.stream()
-                .filter(resource -> isWorse(List.of(resource), index))
-                .toList();
+        RequirementResult result = plan.designResults().get(index);
+        // Results for the same groups cite one estimate, so that the design does not list overlapping conditions.
+        Set<SharedResource> deciding = IntStream.range(0, plan.designResults().size())
+                .filter(other -> groups(other).equals(groups(index)) && restsOnShare(other))
+                .mapToObj(this::decidingResources)
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
         InfrastructureDesign estimated =
                 plan.design().withWorkloads(workload -> workload.withSharesAs(GroupFigure.Basis.SHARE));
-        List<String> figures = (deciding.isEmpty() ? shared : deciding)
-                .stream()
-                        .flatMap(resource -> describe(resource, estimated, protectedAlike(result.requirement())))
-                        .toList();
-        List<String> names = plan.design().groups().stream()
-                .filter(protectedAlike(result.requirement()))
+        List<String> figures = shared.stream()
+                .filter(deciding::contains)
+                .flatMap(resource -> describe(resource, estimated, protectedAlike(result.requirement())))
+                .toList();
+        List<String> names = groups(index).stream()
                 .map(group -> group.name().isEmpty() ? "the other VMs" : group.name())
                 .toList();
         String share = figures.isEmpty() ? "" : Phrases.list(figures) + " for " + Phrases.shortList(names);
         return evaluator.checkAlone(new EstimatedShare(share)).stream()
                 .map(RemediableCheck::check)
+                .toList();
+    }
+
+    private boolean restsOnShare(int index) {
+        return !shared.isEmpty()
+                && plan.designResults().get(index).state() == VerdictState.MET
+                && isWorse(shared, index);
+    }
+
+    /// Returns the resources of which each alone decides a result, or all if only their combination does.
+    private List<SharedResource> decidingResources(int index) {
+        List<SharedResource> deciding = shared.stream()
+                .filter(resource -> isWorse(List.of(resource), index))
+                .toList();
+        return deciding.isEmpty() ? shared : deciding;
+    }
+
+    private List<VmGroup> groups(int index) {
+        return plan.design().groups().stream()
+                .filter(protectedAlike(plan.designResults().get(index).requirement()))
                 .toList();
     }
 

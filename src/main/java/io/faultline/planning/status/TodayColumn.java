@@ -53,7 +53,7 @@ public final class TodayColumn implements ComparisonColumn {
 
     @Override
     public String name() {
-        return "Today";
+        return assessment.cluster().isVmware() ? "Today (assessed as Hyper-V)" : "Today";
     }
 
     @Override

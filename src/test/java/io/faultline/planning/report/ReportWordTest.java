@@ -37,7 +37,7 @@ class ReportWordTest {
                         .toList());
         assertThat(word.rows())
                 .anyMatch(cells -> cells.getFirst().startsWith("Primary site")
-                        && cells.getFirst().contains("□"));
+                        && cells.getFirst().contains(" hosts"));
     }
 
     @Test

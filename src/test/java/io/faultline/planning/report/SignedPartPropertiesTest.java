@@ -15,6 +15,7 @@ import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.result.verdict.Change;
 import io.faultline.planning.result.verdict.Check;
 import io.faultline.planning.result.verdict.DesignCondition;
+import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.simulation.RandomScenarios;
@@ -156,7 +157,11 @@ class SignedPartPropertiesTest {
             }
         }
         // A condition finds the verdicts that rest on it by its change.
-        design.requirements().forEach(verdict -> assertThat(design.changes()).containsAll(verdict.conditions()));
+        assertThat(design.requirements())
+                .flatMap(RequirementVerdict::conditions)
+                .allSatisfy(change -> assertThat(design.changes())
+                        .filteredOn(change::hasSameEffect)
+                        .hasSize(1));
         design.limits().forEach(limit -> assertThat(conditions).anyMatch(text -> text.contains(limit.condition())));
         assertThat(DecisionReportTest.bullets(signed, "Open questions"))
                 .isEqualTo(design.questions().stream().map(Check::text).toList());

@@ -130,7 +130,8 @@ class SummaryPagesTest {
                 .contains("collected on 5 November 2026.", "40 import warnings", "with 3 hosts and 6 VMs");
         assertThat(report.details().toString()).contains("Files: lyon.xlsx, turin.xlsx.");
         assertThat(bullets(report, "Import warnings")).isEqualTo(notes);
-        assertThat(bullets(report, "Notes on the files")).hasSize(1);
+        assertThat(report.details().toString()).doesNotContain("Notes on the files");
+        assertThat(report.fullDetails().toString()).contains("Notes on the files");
     }
 
     @Test

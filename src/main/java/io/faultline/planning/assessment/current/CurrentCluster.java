@@ -59,6 +59,10 @@ public final class CurrentCluster {
         return facts.hosts.size();
     }
 
+    public boolean isVmware() {
+        return facts.isVmware();
+    }
+
     public Told clustered() {
         return facts.clustered();
     }

@@ -60,7 +60,8 @@ final class PurchaseNotes {
             result.notes.add(new PurchaseNote(
                     PurchaseNote.Kind.QUOTE,
                     "A quote adds further items.",
-                    "A quote adds " + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
+                    "A quote adds any of these that the bill does not list: "
+                            + (design.storage().kind() == StorageLayout.Kind.SAN ? "SAN adapters, " : "")
                             + "storage controllers, " + (design.topology().clustered() ? "" : "switch ports, ")
                             + "cables, optics, racks, UPS, "
                             + (design.values().isProposed(ScenarioField.SECOND_SITE) ? "a firewall, " : "")

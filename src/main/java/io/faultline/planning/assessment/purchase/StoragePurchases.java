@@ -35,6 +35,10 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
                         || site.bought().contains(site.design().hosts().get(host.host()));
     }
 
+    private boolean lacksStorage(HostStorage host) {
+        return isOrdered(host) && host.sizeBytes() > host.statedBytes();
+    }
+
     private boolean isSiteOrdered() {
         return !site.primary() && site.design().values().isProposed(ScenarioField.SECOND_SITE_STORAGE);
     }
@@ -50,7 +54,7 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
         boolean shared =
                 !site.primary() && !site.design().layout().second().cluster().isEmpty();
         return hosts()
-                .filter(host -> isOrdered(host) && host.sizeBytes() > host.statedBytes())
+                .filter(this::lacksStorage)
                 .collect(Collectors.groupingBy(
                         host -> shared ? List.of() : List.of(terabytes(host), host.statedBytes() > 0),
                         LinkedHashMap::new,
@@ -72,7 +76,8 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
         String specification = shared
                 ? (total == 0 ? "Space" : total + " TB" + more + " usable") + " for the replicas on "
                         + site.design().layout().second().cluster()
-                : (each == 0 ? "Local RAID" : each + " TB" + more + " usable, local RAID,") + " in " + names(alike);
+                : (each == 0 ? "Local RAID" : each + " TB" + more + " usable, local RAID,") + " in " + names(alike)
+                        + (isAdded(alike) ? " (new)" : "");
         LongSummaryStatistics required =
                 alike.stream().mapToLong(HostStorage::requiredBytes).summaryStatistics();
         String content = alike.getFirst().known()
@@ -88,9 +93,17 @@ record StoragePurchases(SiteHosts site, List<HostStorage> storage) {
                 .withPricedAs(pricedAs);
     }
 
+    /// Returns whether the hosts are added to a site that has some already.
+    private boolean isAdded(List<HostStorage> hosts) {
+        return !site.owned().isEmpty()
+                && hosts.stream()
+                        .allMatch(host ->
+                                site.bought().contains(site.design().hosts().get(host.host())));
+    }
+
     private String assumedShares() {
         return !site.design().hasActualVms()
-                        && hosts().filter(this::isOrdered)
+                        && hosts().filter(this::lacksStorage)
                                         .map(this::terabytes)
                                         .distinct()
                                         .count()

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 public final class RoutineNotes {
     private static final Pattern ROUTINE = Pattern.compile(
             "[^']*: (Read [\\w' ]+ from|The disks in|The processors are multiplied by|Each row is read as a host, named by) '"
+                    + "|[^']*: Column '.*' indicates that the VMs run on VMware"
                     + "|Storage is the capacity of the virtual disks");
 
     private RoutineNotes() {}

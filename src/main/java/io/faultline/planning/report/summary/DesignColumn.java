@@ -48,7 +48,8 @@ public final class DesignColumn implements ComparisonColumn {
             case ComparisonRow.Topic.PROCESSORS -> topic(design.cpuSummary());
             case ComparisonRow.Topic.QUORUM -> topic(design.quorumSummary());
             case ComparisonRow.Topic.POLICY -> ComparisonCell.of(design.compliance());
-            case ComparisonRow.Topic.PURCHASES -> ComparisonCell.unjudged(PurchaseSummary.of(design, true), "");
+            case ComparisonRow.Topic.PURCHASES ->
+                ComparisonCell.unjudged(PurchaseSummary.of(design, true), PurchaseSummary.purpose(design));
             case ComparisonRow.Topic.COST -> cost();
         };
     }

@@ -1,10 +1,13 @@
 package io.faultline.planning.report.summary;
 
 import io.faultline.advisor.LinkSizing;
+import io.faultline.advisor.ScenarioField;
+import io.faultline.advisor.TargetHardware;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
 import io.faultline.planning.result.bill.BillLine.Sizes;
 import io.faultline.planning.result.bill.PurchaseKind;
+import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.units.Plural;
 import io.faultline.units.Units;
@@ -34,6 +37,24 @@ public final class PurchaseSummary {
             return design.questions().isEmpty() ? "No purchases" : "No purchases so far";
         }
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    /// Says what the new hosts are for and whether the VMs leave VMware, where the line does not; may be empty.
+    public static String purpose(DesignResult design) {
+        List<BillLine> hosts = listed(design).stream()
+                .filter(line -> line.kind() == PurchaseKind.HOST)
+                .toList();
+        boolean vmware = design.conditions().stream().anyMatch(one -> one.kind() == DesignCondition.Kind.CONVERSION);
+        int existing = design.design().values().given().get(ScenarioField.HOSTS).orElse(0);
+        String use = "";
+        if (!hosts.isEmpty() && hosts.stream().noneMatch(line -> line.site() == BillLine.Site.PRIMARY)) {
+            use = "The new hosts are at the second site.";
+        } else if (!hosts.isEmpty()
+                && existing > 0
+                && design.scenario().target().is(TargetHardware.Strategy.REPLACE)) {
+            use = "Replaces today's " + Plural.of(existing, "host") + ".";
+        }
+        return (use + (vmware ? " The VMs move from VMware." : "")).strip();
     }
 
     /// Returns the line without sizes, for a place that has no heading.

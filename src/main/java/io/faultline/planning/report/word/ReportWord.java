@@ -81,9 +81,9 @@ public final class ReportWord {
         keepsTogether = false;
         startsPage = true;
         report.details().forEach(this::add);
-        // A document cannot end with a table.
+        // A document cannot end with a table. A paragraph of normal size could start a blank page.
         if (endsWithTable()) {
-            paragraph("Normal", "");
+            paragraph("DocumentEnd", "");
         }
         setUpPages(report.subject());
     }

@@ -25,7 +25,9 @@ record WordTables(XWPFDocument document) {
     static final int TEXT_WIDTH = 9866;
 
     private static final Pattern AMOUNT = Pattern.compile("[\\d,]+\\.\\d{2,4}( [A-Z]{3})?");
-    private static final int MOST_HOSTS_DRAWN = 16;
+
+    /// A table with no more rows stays on one page.
+    private static final int SHORT_TABLE = 8;
 
     /// A column gets no more space than a text of this length needs.
     private static final int LONG_CELL = 45;
@@ -35,6 +37,7 @@ record WordTables(XWPFDocument document) {
                 .mapToObj(column -> width(content, column))
                 .toList();
         XWPFTable table = grid(content.columns(), widths);
+        int last = content.rows().size() - 1;
         // The last row, which may be a total, never stands alone on a page.
         for (int index = 0; index < content.rows().size(); index++) {
             ReportBlock.TableRow row = content.rows().get(index);
@@ -44,8 +47,7 @@ record WordTables(XWPFDocument document) {
                         firstParagraph(cells.createCell()),
                         AMOUNT.matcher(cell(row, column)).matches() ? "TableNumber" : "TableText",
                         cell(row, column));
-                text.setKeepNext(
-                        !row.note().isEmpty() || index == content.rows().size() - 2);
+                text.setKeepNext(!row.note().isEmpty() || (index < last && (last < SHORT_TABLE || index == last - 1)));
             }
             if (!row.note().isEmpty()) {
                 XWPFTableCell note = addRow(table).createCell();
@@ -116,12 +118,6 @@ record WordTables(XWPFDocument document) {
         WordText.appendStrong(WordText.write(firstParagraph(cell), "DiagramText", ""), site.name());
         for (DiagramLayer layer : site.layers()) {
             XWPFParagraph box = WordText.write(cell.addParagraph(), "DiagramLayer", "");
-            if (layer.hosts() > 0) {
-                WordText.append(
-                        box,
-                        "□ ".repeat(Math.min(layer.hosts(), MOST_HOSTS_DRAWN))
-                                + (layer.hosts() > MOST_HOSTS_DRAWN ? "… " : ""));
-            }
             WordText.appendStrong(box, layer.label());
             if (!layer.detail().isEmpty()) {
                 box.createRun().addBreak();

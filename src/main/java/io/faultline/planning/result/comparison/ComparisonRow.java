@@ -113,8 +113,9 @@ public sealed interface ComparisonRow {
                 .toList();
     }
 
-    /// Groups share a row only if no column would have to give them two verdicts or two technologies.
-    private static List<Requirement> requirements(List<DesignResult> designs) {
+    /// Returns the rows of the requirements. Groups share a row only if no column would have to give them two verdicts
+    /// or two technologies.
+    static List<Requirement> requirements(List<DesignResult> designs) {
         Map<List<?>, List<RequirementVerdict>> alike = designs.getFirst().requirements().stream()
                 .sorted(Comparator.comparing(RequirementVerdict::need))
                 .collect(Collectors.groupingBy(

@@ -195,4 +195,11 @@ public record Change(
     public boolean isUncertain() {
         return kind() == ChangeKind.RECOVERY_TEST || values.has(ScenarioField.ROUND_TRIP);
     }
+
+    /// Returns whether another change does the same, whichever checks asked for it.
+    public boolean hasSameEffect(Change other) {
+        return subject.equals(other.subject)
+                && values.equals(other.values)
+                && replicatedWorkloads.equals(other.replicatedWorkloads);
+    }
 }

@@ -173,17 +173,23 @@ public final class StorageChainBuilder {
         if (stated > 0 || ordered >= sum.required()) {
             boolean local = primary || design.layout().second().cluster().isEmpty();
             String perHost = ordered > 0
-                    ? "Each host's share is rounded up." + (local ? aboveMinimum(stated) + fullestHost(hosts, sum) : "")
+                    ? "Each host's share is rounded up."
+                            + (local ? aboveMinimum(stated, hosts) + fullestHost(hosts, sum) : "")
                     : "Each host needs room for its own share.";
             return chain(sum, shortage(sum, stated + ordered) + (hosts.size() > 1 ? perHost : ""));
         }
         return chain(sum, "The existing hosts must hold " + (ordered > 0 ? "the rest" : "this") + ", plus free space.");
     }
 
-    /// Explains why an extended second site gets more than the capacity that a required change names.
-    private String aboveMinimum(long existing) {
-        if (primary || existing == 0 || !design.values().isProposed(SECOND_SITE_STORAGE)) {
+    /// Explains why an extended second site gets more than it lacks in total.
+    private String aboveMinimum(long existing, List<HostStorage> hosts) {
+        if (primary || existing == 0) {
             return "";
+        }
+        if (!design.values().isProposed(SECOND_SITE_STORAGE)) {
+            return hosts.stream().anyMatch(host -> host.statedBytes() == 0)
+                    ? " Hosts cannot share local storage, so the order is for the VMs of the added hosts, and is not reduced by the space that the existing hosts have free."
+                    : "";
         }
         long minimum = design.get(SECOND_SITE_STORAGE);
         long total = existing + ordered;

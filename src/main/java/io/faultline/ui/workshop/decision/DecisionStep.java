@@ -12,6 +12,7 @@ import io.faultline.planning.report.Report;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.VerdictConditions;
+import io.faultline.planning.result.comparison.ComparisonRow;
 import io.faultline.planning.result.verdict.VerdictState;
 import io.faultline.planning.workshop.BrowserToken;
 import io.faultline.planning.workshop.Workshop;
@@ -121,10 +122,7 @@ public final class DecisionStep extends StepPane {
                 : "";
         figures.setText(cluster
                 + (design.isBuilt() ? design.storage() + " " : "")
-                + design.byNeed().stream()
-                        .filter(one -> one.rpo().isPresent())
-                        .map(one -> one.title() + ": " + one.qualifiedFigure() + ". ")
-                        .collect(Collectors.joining())
+                + recoveryFigures(design)
                 + new DesignAssumptions(design).growthSentence());
         conditions.removeAll();
         design.failed()
@@ -142,6 +140,17 @@ public final class DecisionStep extends StepPane {
             conditions.add(Controls.hint("None."));
         }
         conditionDetails.setVisible(!design.conditions().isEmpty());
+    }
+
+    /// Returns a sentence for each row of Options that has an RPO.
+    private static String recoveryFigures(DesignResult design) {
+        return ComparisonRow.requirements(List.of(design)).stream()
+                .flatMap(row -> row
+                        .resultOf(design)
+                        .filter(result -> result.rpo().isPresent())
+                        .map(result -> row.title() + ": " + result.qualifiedFigure() + ". ")
+                        .stream())
+                .collect(Collectors.joining());
     }
 
     /// Shows a document in place of the overview, because browsers print only the first page of a dialog.

@@ -11,7 +11,10 @@ import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.report.summary.DesignColumn;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.comparison.ComparisonCell;
+import io.faultline.planning.result.comparison.ComparisonColumn;
 import io.faultline.planning.result.comparison.ComparisonRow;
 import io.faultline.planning.result.diagram.FailedPart;
 import io.faultline.planning.status.TodayColumn;
@@ -25,12 +28,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Today and up to three designs in columns, with a row for each requirement and topic. The cells are kept until the
 /// rows or columns change, so that the focus stays.
 final class OptionsTable extends Div {
     private static final int TODAY = -1;
+
+    /// The characters that fit on one line of a cell.
+    private static final int SHORT_NOTE = 40;
 
     private final FlowState state;
     private final AddedOptions added;
@@ -148,9 +155,7 @@ final class OptionsTable extends Div {
     void showToday(TodayColumn today, FailedPart part, String status) {
         Column column = Objects.requireNonNull(columns.get(TODAY));
         column.header().show(today, part, status);
-        column.cells()
-                .forEach((row, cell) ->
-                        cell.show(today.name(), today.cell(row), CellActions.ofToday(state, row, today.cell(row))));
+        fill(column, today, row -> CellActions.ofToday(state, row, today.cell(row)));
     }
 
     void showDesign(int index, FailedPart part) {
@@ -158,10 +163,30 @@ final class OptionsTable extends Div {
         DesignResult design = state.summary().designs().get(index);
         var results = new DesignColumn(design, state.inputs().given().prices());
         column.header().show(design, state.summary().isRecommended(index), part, state.isSimulationStopped());
-        column.cells()
-                .forEach((row, cell) -> cell.show(design.name(), results.cell(row), CellActions.of(state, index, row)));
+        column.header()
+                .showDrawback(
+                        index > 0 && state.summary().isRecommended(0)
+                                ? new DecisionReasons(state.summary(), 0).against(design)
+                                : Optional.empty());
+        fill(column, results, row -> CellActions.of(state, index, row));
         column.actions().orElseThrow().show(design);
         column.parts().forEach(cell -> cell.setClassName("selected", state.selectedIndex() == index));
+    }
+
+    /// A long note that the row above has too is not repeated, so that all requirements fit on the screen.
+    private static void fill(
+            Column column, ComparisonColumn results, Function<ComparisonRow, Optional<OptionCell.Action>> action) {
+        String above = "";
+        for (Map.Entry<ComparisonRow, OptionCell> entry : column.cells().entrySet()) {
+            ComparisonCell cell = results.cell(entry.getKey());
+            boolean repeated = cell.note().length() > SHORT_NOTE && cell.note().equals(above);
+            entry.getValue()
+                    .show(
+                            results.name(),
+                            repeated ? new ComparisonCell(cell.state(), cell.result(), "As in the row above") : cell,
+                            action.apply(entry.getKey()));
+            above = cell.note();
+        }
     }
 
     /// Gives the focus to a design, if it has a column.

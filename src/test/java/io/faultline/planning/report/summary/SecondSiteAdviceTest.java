@@ -17,6 +17,7 @@ import io.faultline.planning.result.verdict.Check;
 import io.faultline.testing.SharedAssessments;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,7 @@ class SecondSiteAdviceTest {
                 .containsExactly("6 TB more usable, local RAID, in DR02");
         assertThat(bill(MAIL))
                 .filteredOn(line -> line.contains("RAID"))
-                .containsExactly("5 TB more usable, local RAID, in DR02", "3 TB usable, local RAID, in DR03");
+                .containsExactly("5 TB more usable, local RAID, in DR02", "3 TB usable, local RAID, in DR03 (new)");
         assertThat(conditions(MAIL)).contains("assume that each existing host has 5 TiB today");
     }
 
@@ -49,7 +50,7 @@ class SecondSiteAdviceTest {
         String enough = MAIL.replace("10TB", "12TB");
         assertThat(bill(enough))
                 .filteredOn(line -> line.contains("RAID"))
-                .containsExactly("3 TB usable, local RAID, in DR03");
+                .containsExactly("3 TB usable, local RAID, in DR03 (new)");
         assertThat(conditions(enough)).doesNotContain("local storage", "lacks");
         assertThat(conditions(MAIL)).contains("divided among its hosts", "on DR01");
     }
@@ -120,7 +121,9 @@ class SecondSiteAdviceTest {
     }
 
     private static String conditions(String yaml) {
-        return assess(yaml).getFirst().conditions().toString();
+        return assess(yaml).getFirst().conditions().stream()
+                .map(condition -> condition.text() + " " + condition.detail())
+                .collect(Collectors.joining(" "));
     }
 
     private static List<DesignResult> assess(String yaml) {
