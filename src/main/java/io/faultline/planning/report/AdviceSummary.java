@@ -58,7 +58,7 @@ public final class AdviceSummary {
         conditions = VerdictConditions.of(design);
         // Where a requirement is not met, its obstacles say why the other designs fail.
         rejections = design.failed().isEmpty() || reasons.summary().isArchitectureNamed()
-                ? Rejection.ofDesigns(reasons, prices.prices())
+                ? Rejection.of(reasons, prices.prices(), reasons.considered())
                 : List.of();
     }
 

@@ -19,11 +19,13 @@ public record Rejection(String options, String reason) {
         return merge(reasons.rejected(), reasons.chosen(), prices);
     }
 
-    /// Leaves out the architectures that have no design.
-    public static List<Rejection> ofDesigns(DecisionReasons reasons, UnitPrices prices) {
+    /// Returns the reasons against some of the designs. It leaves out the architectures that have none.
+    public static List<Rejection> of(DecisionReasons reasons, UnitPrices prices, List<DesignResult> designs) {
         return merge(
                 reasons.rejected().stream()
-                        .filter(option -> option.design().isPresent())
+                        .filter(option -> option.design()
+                                .filter(design -> designs.stream().anyMatch(design::isSameDesign))
+                                .isPresent())
                         .toList(),
                 reasons.chosen(),
                 prices);

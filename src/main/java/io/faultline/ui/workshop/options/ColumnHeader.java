@@ -17,7 +17,6 @@ import io.faultline.ui.advisor.element.Pieces;
 import io.faultline.ui.workshop.Controls;
 import io.faultline.ui.workshop.flow.FlowDialog;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The name of a column, and its picture under the selected failure.
@@ -28,18 +27,13 @@ final class ColumnHeader extends NativeTableHeaderCell {
     private final Span outcome = Pieces.span("impact-text", "");
     private final NativeButton source = Pieces.in(Controls.link("", this::openDetails), "impact-source");
     private final HtmlComponent progress = new HtmlComponent("progress");
-    private final Div drawback = Pieces.div("option-drawback");
     private List<?> drawn = List.of();
     private List<String> details = List.of();
 
     ColumnHeader() {
         getElement().setAttribute("scope", "col");
         addClassName("option-header");
-        add(
-                Pieces.div("option-name", name, badge),
-                picture,
-                Pieces.div("impact-line", outcome, source, progress),
-                drawback);
+        add(Pieces.div("option-name", name, badge), picture, Pieces.div("impact-line", outcome, source, progress));
     }
 
     /// Shows today.
@@ -47,7 +41,7 @@ final class ColumnHeader extends NativeTableHeaderCell {
     /// @param status of its simulation; empty once that has finished
     void show(TodayColumn today, FailedPart part, String status) {
         name.setText(today.name());
-        Stream.of(badge, source, progress, drawback).forEach(hidden -> hidden.setVisible(false));
+        Stream.of(badge, source, progress).forEach(hidden -> hidden.setVisible(false));
         picture.setVisible(today.diagram().isPresent());
         today.diagram().ifPresent(diagram -> draw(diagram, today.stateAfter(part)));
         outcome.setText(status);
@@ -70,12 +64,6 @@ final class ColumnHeader extends NativeTableHeaderCell {
         source.setVisible(!details.isEmpty());
         progress.getElement().setAttribute("aria-label", "Simulating: " + design.name());
         progress.setVisible(pending && !stopped);
-    }
-
-    /// Shows what speaks against the design, compared with the recommended one.
-    void showDrawback(Optional<String> reason) {
-        drawback.setText(reason.orElse(""));
-        drawback.setVisible(reason.isPresent());
     }
 
     private void draw(DesignDiagram diagram, DiagramState state) {

@@ -1,5 +1,6 @@
 package io.faultline.ui.workshop.options;
 
+import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.dependency.StyleSheet;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -7,8 +8,10 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.select.Select;
 import io.faultline.advisor.UnitPrices;
 import io.faultline.planning.report.price.PriceList;
+import io.faultline.planning.report.text.Rejection;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
+import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.comparison.ComparisonRow;
 import io.faultline.planning.result.diagram.FailedPart;
@@ -41,6 +44,7 @@ public final class OptionsStep extends StepPane {
     private static final int HEADLINE_LENGTH = 82;
 
     private final H1 headline = new H1();
+    private final Div rejections = Pieces.div("options-rejections flow-result");
     private final Div remarks = Pieces.div("options-remarks flow-result");
     private final OptionsTable table;
     private final Select<FailedPart> addFailure = new Select<>();
@@ -75,7 +79,13 @@ public final class OptionsStep extends StepPane {
         headline.addClassName("flow-result");
         // Today's column shows its text.
         todayFailures.setVisible(false);
-        add(Pieces.div("flow-heading", headline, new WhyButton(state)), requirements, table, remarks, todayFailures);
+        add(
+                Pieces.div("flow-heading", headline, new WhyButton(state)),
+                requirements,
+                rejections,
+                table,
+                remarks,
+                todayFailures);
         footerStart().add(addFailure, others, new UncheckedButton(state));
         nextButton().setText("Review decision");
     }
@@ -90,7 +100,7 @@ public final class OptionsStep extends StepPane {
     protected void refresh() {
         AssessmentSummary summary = state.summary();
         boolean answered = summary.hasRequirements();
-        Stream.of(table, remarks, footerStart()).forEach(part -> part.setVisible(answered));
+        Stream.of(rejections, table, remarks, footerStart()).forEach(part -> part.setVisible(answered));
         requirements.setVisible(!answered && !state.isOutdated());
         if (!answered) {
             headline.setText(
@@ -142,6 +152,7 @@ public final class OptionsStep extends StepPane {
                 compared.columns().stream().map(state.summary().designs()::get).toList();
         table.arrange(ComparisonRow.of(shown, failures), today.isPresent(), compared.columns());
         table.markRows(part);
+        showRejections(shown);
         today.ifPresent(column -> table.showToday(column, part, todayFailures.getText()));
         compared.columns().forEach(index -> table.showDesign(index, part));
         added.takeFocusTarget().ifPresent(table::focus);
@@ -151,6 +162,20 @@ public final class OptionsStep extends StepPane {
         if (changed("addable", addable)) {
             addFailure.setItems(addable);
             addFailure.setVisible(!addable.isEmpty());
+        }
+    }
+
+    /// Says why the other columns lose against the recommended design.
+    private void showRejections(List<DesignResult> shown) {
+        rejections.removeAll();
+        if (state.summary().isRecommended(0)) {
+            Rejection.of(
+                            new DecisionReasons(state.summary(), 0),
+                            state.inputs().given().prices(),
+                            shown)
+                    .forEach(rejection -> rejections.add(new Div(
+                            Pieces.span("other-option-name", "Why not " + rejection.options() + "?"),
+                            new Text(" " + rejection.reason()))));
         }
     }
 

@@ -11,7 +11,6 @@ import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import com.vaadin.flow.component.html.Span;
 import io.faultline.planning.report.summary.DesignColumn;
-import io.faultline.planning.result.DecisionReasons;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.comparison.ComparisonCell;
 import io.faultline.planning.result.comparison.ComparisonColumn;
@@ -163,11 +162,6 @@ final class OptionsTable extends Div {
         DesignResult design = state.summary().designs().get(index);
         var results = new DesignColumn(design, state.inputs().given().prices());
         column.header().show(design, state.summary().isRecommended(index), part, state.isSimulationStopped());
-        column.header()
-                .showDrawback(
-                        index > 0 && state.summary().isRecommended(0)
-                                ? new DecisionReasons(state.summary(), 0).against(design)
-                                : Optional.empty());
         fill(column, results, row -> CellActions.of(state, index, row));
         column.actions().orElseThrow().show(design);
         column.parts().forEach(cell -> cell.setClassName("selected", state.selectedIndex() == index));

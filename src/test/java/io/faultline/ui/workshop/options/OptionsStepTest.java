@@ -82,6 +82,17 @@ class OptionsStepTest extends FlowFixture {
     }
 
     @Test
+    void everyOtherColumnSaysWhyItLoses() {
+        SimulatedBrowser browser = advisor(Founding.SITE_DISASTER.scenario(), FlowStep.OPTIONS);
+        List<String> names = browser.texts(".option-name h2");
+
+        assertThat(names).hasSizeGreaterThan(1);
+        assertThat(String.join(" ", browser.texts(".options-rejections .other-option-name")))
+                .contains(names.subList(1, names.size()))
+                .doesNotContain(names.getFirst() + "?");
+    }
+
+    @Test
     void aFailedRequirementStaysVisibleUnderAnotherFailure() {
         SimulatedBrowser browser =
                 advisor(AnswerFixture.scenario("""
