@@ -110,7 +110,6 @@ record InventoryAdvice(
                 environment,
                 Optional.of(inventory),
                 figures,
-                Optional.of(current.assessed()),
                 simulate ? sweep(current).results() : List.of(),
                 design.failures(),
                 EnvironmentFindings.ONE_CLUSTER,

@@ -209,7 +209,7 @@ class AdviseOutputTest {
                 .out();
 
         assertThat(record)
-                .containsSubsequence("| Unknown |", "## Appendix", "tabvInfo.csv", "Quorum today: Met.")
+                .containsSubsequence("| Unknown |", "## Appendix", "## Availability today", "tabvInfo.csv")
                 .contains("| Number of VMs | 2 | From the inventory |", "| Quorum witness | yes | Given |")
                 .doesNotContain("targets are met");
     }

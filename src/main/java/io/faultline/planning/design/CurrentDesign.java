@@ -137,7 +137,10 @@ public final class CurrentDesign {
     private static boolean hasSecondSiteHosts(Scenario scenario, Topology topology) {
         return topology.secondaryHosts() > 0
                 || (!scenario.actual().layout().current()
-                        && scenario.have().get(SECOND_SITE_HOSTS).orElse(0) > 0);
+                        && scenario.have()
+                                .get(SECOND_SITE_HOSTS)
+                                .filter(hosts -> hosts > 0)
+                                .isPresent());
     }
 
     static Topology topology(Scenario scenario) {

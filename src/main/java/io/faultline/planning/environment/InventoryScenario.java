@@ -140,8 +140,8 @@ final class InventoryScenario {
                 remarks.assume(
                         load.isUnrelatedTo(vms)
                                 ? "The hosts' CPU usage describes only today, because the VMs name other hosts."
-                                : "The CPU usage of the hosts in the inventory is taken as the peak load. If it is a "
-                                        + "single reading, enter the measured peak. Designs count no more of it than the vCPUs in scope on each host.");
+                                : "The CPU usage of the hosts in the inventory is taken as the peak load, although it may be a single reading. "
+                                        + "Designs count no more of it than the vCPUs in scope on each host.");
             }
         }
         List<Long> averages =

@@ -6,6 +6,8 @@ import io.faultline.planning.environment.migration.VmReadiness;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.VerdictConditions;
+import io.faultline.planning.result.comparison.ComparisonColumn;
+import io.faultline.planning.result.comparison.ComparisonRow;
 import io.faultline.planning.result.verdict.DesignCondition;
 import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.VmCoverage;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,6 +81,20 @@ record AppendixSections(SectionWriter out) {
                                 .map(plan -> " " + plan.summary())
                                 .orElse(""))
                 .toList());
+    }
+
+    /// Gives the reasons for the Today column of the first page.
+    void today(DesignResult design, ComparisonColumn today) {
+        out.section("Availability today");
+        out.table(
+                List.of("Requirement", today.name(), "Basis"),
+                ComparisonRow.of(List.of(design), Set.of()).stream()
+                        .filter(row -> !today.cell(row).note().isEmpty())
+                        .map(row -> TableRow.of(
+                                row.title(),
+                                today.cell(row).result(),
+                                today.cell(row).note()))
+                        .toList());
     }
 
     /// In the full appendix, lists every VM of which the signed part names the first few.

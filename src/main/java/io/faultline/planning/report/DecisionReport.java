@@ -9,7 +9,6 @@ import io.faultline.advisor.Sentence;
 import io.faultline.advisor.Technology;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.advisor.format.ScenarioText;
-import io.faultline.planning.design.GroupFigure;
 import io.faultline.planning.design.Origin;
 import io.faultline.planning.environment.migration.MigrationPlan;
 import io.faultline.planning.report.ReportBlock.TableRow;
@@ -23,6 +22,7 @@ import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.TopicSummary;
 import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.WeakPoints;
+import io.faultline.planning.result.WorkloadFigures;
 import io.faultline.planning.result.answer.RoughEstimates;
 import io.faultline.planning.result.answer.ScenarioAnswer;
 import io.faultline.planning.result.answer.TechnologyAnswer;
@@ -46,7 +46,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,6 +74,7 @@ public final class DecisionReport {
             WeakPoints weakPoints,
             List<String> furtherRisks,
             Optional<EnvironmentFindings> findings,
+            Optional<? extends ComparisonColumn> today,
             Optional<MigrationPlan> migration) {}
 
     private DecisionReport(Scenario scenario, DecisionReasons reasons, boolean full) {
@@ -118,7 +118,8 @@ public final class DecisionReport {
                 findings.flatMap(found -> MigrationPlan.of(found.environment(), design.design()));
         WeakPoints.Ranking risks = weakPoints.rank(
                 migration.flatMap(SummaryPages::unsupportedGuests).stream().toList());
-        var evidence = new Evidence(designs, bill, proof, seed, weakPoints, risks.further(), findings, migration);
+        var evidence =
+                new Evidence(designs, bill, proof, seed, weakPoints, risks.further(), findings, today, migration);
         String name = notes.title().isBlank() ? scenario.name() : notes.title();
         String subject = (name.isBlank() ? "" : name.strip() + " · ") + "Decision record, "
                 + (notes.version() > 0 ? "version " + notes.version() : "unversioned")
@@ -148,6 +149,7 @@ public final class DecisionReport {
         requirements(evidence.proof(), evidence.seed());
         appendix.coverage(design.coverage(), this::cite);
         ComplianceSections.record(evidence.findings().map(EnvironmentFindings::compliance), design.compliance(), out);
+        evidence.today().ifPresent(today -> appendix.today(design, today));
         evidence.findings().ifPresent(found -> {
             EnvironmentSections.write(found, design, out);
             FailureSections.write(found, out);
@@ -182,12 +184,11 @@ public final class DecisionReport {
                         .toList());
     }
 
-    static List<String> topics(DesignResult design, String qualifier) {
+    private List<String> topics() {
         return List.of(
-                "CPU compatibility" + qualifier + ": " + describe(design.cpuCompatibility()) + ". "
+                "CPU compatibility: " + describe(design.cpuCompatibility()) + ". "
                         + design.cpuCompatibility().text(),
-                "Quorum" + qualifier + ": " + describe(design.quorum()) + ". "
-                        + design.quorum().text());
+                "Quorum: " + describe(design.quorum()) + ". " + design.quorum().text());
     }
 
     private static String describe(TopicVerdict topic) {
@@ -196,26 +197,24 @@ public final class DecisionReport {
 
     private void design() {
         out.section("Design");
-        out.bullets(topics(design, "").stream()
-                .skip(TopicSummary.isCpuUnused(design) ? 1 : 0)
-                .toList());
+        out.prose(
+                design.isBuilt()
+                        ? "Names of hosts and storage that are not from an inventory, such as DR01 or SAN1, are placeholders."
+                        : "");
+        out.bullets(
+                topics().stream().skip(TopicSummary.isCpuUnused(design) ? 1 : 0).toList());
         reasons();
         out.subsection("Workloads");
         out.table(
                 List.of("Workload", "Type", "VMs", "Memory", "Peak writes"),
-                design.design().groups().stream()
-                        .filter(group -> !group.name().isEmpty())
+                WorkloadFigures.of(design).stream()
                         .map(group -> TableRow.of(
                                 group.name(),
                                 ScenarioTerms.kind(group.kind()),
-                                describe(group.workload().count(), Units::count),
-                                describe(group.memory(), Units::size),
-                                describe(group.writes(), Units::byteRate)))
+                                group.vms().map(Units::count).orElse(UNKNOWN),
+                                group.memory().map(Units::size).orElse(UNKNOWN),
+                                group.peakWrites().map(Units::byteRate).orElse(UNKNOWN)))
                         .toList());
-    }
-
-    private static String describe(GroupFigure figure, LongFunction<String> format) {
-        return figure.isExact() ? format.apply(figure.amount()) : UNKNOWN;
     }
 
     private void requirements(Optional<DesignProof> proof, long seed) {
@@ -226,14 +225,9 @@ public final class DecisionReport {
                                         + "."
                                 : "")
                         : "Not simulated: " + finished.problem())
-                .orElse("The verdicts are calculated; this record has no simulated runs for them."));
+                .orElse("No random failures were simulated for this record."));
         var conditions = VerdictConditions.of(design);
-        RequirementRows.write(
-                design,
-                proof.isPresent(),
-                verdict -> conditions.describe(verdict) + RequirementRows.basis(verdict),
-                this::recoveryPhases,
-                out);
+        RequirementRows.write(design, proof.isPresent(), conditions, this::recoveryPhases, out);
         if (design.technologies().contains(Technology.HYPER_V_REPLICA)) {
             out.prose(
                     "Expected RPO of Hyper-V Replica: "
@@ -308,8 +302,8 @@ public final class DecisionReport {
                 .toList());
 
         if (new DesignAssumptions(design).assumes(ScenarioField.WINDOWS)) {
-            out.prose("An option that needs a minimum Windows Server version on existing hosts stays open until you"
-                    + " state their version.");
+            out.prose(
+                    "An option that needs a minimum Windows Server version on the existing hosts stays open, because their version is not known.");
         }
         if (new DesignAssumptions(design).hasUnevenVolumes()) {
             out.prose(

@@ -3,7 +3,6 @@ package io.faultline.planning.report;
 import io.faultline.planning.environment.Environment;
 import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.reader.RoutineNotes;
-import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.compliance.PolicyCompliance;
 import io.faultline.planning.result.current.SizingFigure;
 import io.faultline.planning.result.failure.FailureResult;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 /// What was calculated and simulated for an imported environment.
 ///
 /// @param inventory       from which the environment was built
-/// @param current         the verdicts on the environment as it is, which a simulated failure can make worse
 /// @param currentFailures of the environment as it is; empty if they were not simulated
 /// @param designFailures  of the selected design; empty if they were not simulated
 /// @param clusters        the overview of all clusters; without rows if there is only one
@@ -24,17 +22,13 @@ public record EnvironmentFindings(
         Environment environment,
         Optional<Inventory> inventory,
         List<SizingFigure> figures,
-        Optional<DesignResult> current,
+
         List<FailureResult> currentFailures,
         List<FailureResult> designFailures,
         ReportBlock.Table clusters,
         PolicyCompliance compliance) {
 
     public static final ReportBlock.Table ONE_CLUSTER = new ReportBlock.Table(List.of(), List.of());
-
-    public EnvironmentFindings {
-        current = current.map(today -> today.withSweep(currentFailures));
-    }
 
     /// Returns what the overview notes about clusters that were not checked together; may be empty.
     String clusterWarnings() {

@@ -6,7 +6,6 @@ import io.faultline.planning.environment.Environment;
 import io.faultline.planning.environment.EnvironmentHost;
 import io.faultline.planning.inventory.reader.RoutineNotes;
 import io.faultline.planning.report.ReportBlock.TableRow;
-import io.faultline.planning.report.text.EvidenceText;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.current.MigrationMatrix;
 import io.faultline.planning.result.current.PlacedVm;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Writes the sections about an imported environment: what it consists of, and how it is judged today.
+/// Writes the sections about an imported environment: what it consists of, and how it was read.
 final class EnvironmentSections {
 
     private EnvironmentSections() {}
@@ -35,29 +34,13 @@ final class EnvironmentSections {
                 List.of("Figure", "Today", "Basis"),
                 findings.figures().stream()
                         .filter(figure -> concerns(figure, design))
-                        // The verdict below states the quorum, also if the witness is not known.
-                        .filter(figure -> findings.current().isEmpty() || figure.kind() != SizingFigure.Kind.QUORUM)
+                        // The results state the quorum, also if the witness is not known.
+                        .filter(figure -> figure.kind() != SizingFigure.Kind.QUORUM)
                         .map(figure -> TableRow.of(
                                 figure.topic(),
                                 figure.value().orElse(DecisionReport.UNKNOWN),
                                 out.isFull() ? figure.detail() : figure.text()))
                         .toList());
-        findings.current().ifPresent(today -> {
-            out.subsection("Verdicts on the current state");
-            RequirementRows.write(
-                    today,
-                    false,
-                    verdict -> verdict.finalVerdict()
-                            + (environment.assumesNoReplication(verdict)
-                                    ? " (assumed)"
-                                    : RequirementRows.basis(verdict)),
-                    verdict -> EvidenceText.details(verdict, out::cite),
-                    out);
-            if (today.requirements().stream().anyMatch(environment::assumesNoReplication)) {
-                out.prose("Existing replication is unknown, so these verdicts assume none.");
-            }
-            out.bullets(DecisionReport.topics(today, " today"));
-        });
         out.subsection("Import warnings");
         out.bullets(findings.importWarnings());
         out.subsection("Notes on the files");

@@ -44,7 +44,7 @@ final class InventoryText {
 
     /// Returns a clause on the VMs that run today and in no design; empty if there are none.
     static String outOfScope(Environment environment) {
-        long count = environment.omitted().size() - uncounted(environment).size();
+        int count = environment.omitted().size() - uncounted(environment).size();
         return count == 0 ? "" : ", of which the design leaves out " + Units.count(count) + " as out of scope";
     }
 

@@ -4,6 +4,7 @@ import io.faultline.advisor.Need;
 import io.faultline.advisor.facts.DesignTopic;
 import io.faultline.planning.report.ReportBlock.TableRow;
 import io.faultline.planning.result.DesignResult;
+import io.faultline.planning.result.VerdictConditions;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.ScenarioTerms;
 import io.faultline.planning.result.verdict.SimulatedResult;
@@ -32,12 +33,11 @@ final class RequirementRows {
     private RequirementRows() {}
 
     /// @param simulated whether the table has a column for the simulated results
-    /// @param verdictText the content of the last column
     /// @param details the sentences below the row of a verdict
     static void write(
             DesignResult design,
             boolean simulated,
-            Function<RequirementVerdict, String> verdictText,
+            VerdictConditions conditions,
             Function<RequirementVerdict, List<String>> details,
             SectionWriter out) {
         Map<Outcome, List<String>> workloads = new LinkedHashMap<>();
@@ -47,7 +47,11 @@ final class RequirementRows {
                             new Outcome(
                                     verdict.need(),
                                     VerdictText.technology(verdict),
-                                    results(verdict, simulated, verdictText.apply(verdict), details.apply(verdict))),
+                                    results(
+                                            verdict,
+                                            simulated,
+                                            conditions.describe(verdict) + basis(verdict),
+                                            details.apply(verdict))),
                             _ -> new ArrayList<>())
                     .add(verdict.workload());
         }
@@ -72,7 +76,7 @@ final class RequirementRows {
     }
 
     /// Returns what marks a verdict that no simulation has tested; empty for any other.
-    static String basis(RequirementVerdict verdict) {
+    private static String basis(RequirementVerdict verdict) {
         return verdict.isSimulated() || verdict.isMissedInSweep() ? "" : " (calculated)";
     }
 

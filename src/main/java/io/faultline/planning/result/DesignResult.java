@@ -102,6 +102,11 @@ public record DesignResult(
         return design.groups().size();
     }
 
+    /// Returns the number of hosts at the primary site before the required changes; empty if it is not stated.
+    public Optional<Integer> hostsToday() {
+        return design.values().given().get(ScenarioField.HOSTS);
+    }
+
     /// Returns the result for each need of each workload.
     public List<RequirementSummary> byWorkload() {
         return requirements.stream()

@@ -3,10 +3,6 @@ package io.faultline.planning.runbook;
 import io.faultline.fabric.VmId;
 import io.faultline.fabric.replica.Replication;
 import io.faultline.fabric.state.FabricState;
-/// Undoes what a procedure leaves behind in the automated run, so that the next one starts as the failure results do:
-/// with the placement of the design, and without the missed replication cycles of an earlier outage.
-///
-/// The document does not contain these scripts.
 import io.faultline.fabric.vm.Vm;
 import io.faultline.kernel.SimTime;
 import io.faultline.replica.ReplicationCheck;
@@ -15,6 +11,10 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
+/// Undoes what a procedure leaves behind in the automated run, so that the next one starts as the failure results do:
+/// with the placement of the design, and without the missed replication cycles of an earlier outage.
+///
+/// The document does not contain these scripts.
 final class ProcedureCleanup {
     private final Optional<ClusterMoveSteps> moves;
     private final Set<VmId> returned = new HashSet<>();

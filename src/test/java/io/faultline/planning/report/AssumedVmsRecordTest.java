@@ -73,8 +73,8 @@ class AssumedVmsRecordTest {
     void anAssumedWindowsVersionSettlesNoOption() {
         String yaml = "needs: {unplannedHostFailure: yes}\nhave: {hosts: 3, sharedStorage: yes%s}";
 
-        assertThat(write(yaml.formatted(""))).contains("until you state their version");
-        assertThat(write(yaml.formatted(", windows: 2022"))).doesNotContain("until you state their version");
+        assertThat(write(yaml.formatted(""))).contains("their version is not known");
+        assertThat(write(yaml.formatted(", windows: 2022"))).doesNotContain("their version is not known");
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.faultline.planning.inventory.Inventory;
 import io.faultline.planning.inventory.InventorySource;
 import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.result.DesignResult;
-/// What a customer would notice in the record of a design with groups, and in that of a VMware inventory.
 import io.faultline.planning.result.bill.PurchaseKind;
 import io.faultline.planning.search.Assessor;
 import io.faultline.planning.status.ClusterAssessment;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// What a customer would notice in the record of a design with groups, and in that of a VMware inventory.
 @NullMarked
 class CustomerRecordTest {
     private static final String NEEDS = "needs: { unplannedHostFailure: yes }\n";

@@ -43,7 +43,6 @@ class SummaryPagesTest {
                 environment,
                 Optional.of(inventory),
                 List.of(),
-                Optional.empty(),
                 List.of(),
                 List.of(failures),
                 EnvironmentFindings.ONE_CLUSTER,

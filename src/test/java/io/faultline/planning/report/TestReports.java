@@ -141,7 +141,6 @@ public final class TestReports {
                 environment,
                 Optional.empty(),
                 figures,
-                Optional.empty(),
                 current,
                 design,
                 EnvironmentFindings.ONE_CLUSTER,

@@ -3,12 +3,12 @@ package io.faultline.planning.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.planning.runbook.ProcedurePlan.Kind;
-/// A rehearsal starts after the earlier procedures of the automated run, which must not show in it.
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/// A rehearsal starts after the earlier procedures of the automated run, which must not show in it.
 @NullMarked
 class RehearsalStartTest {
 

@@ -111,7 +111,7 @@ class MissingFigureTest {
         assertThat(design.state()).isEqualTo(VerdictState.MET_IF);
         assertThat(design.limits()).extracting(Check::rule).containsExactly("DRP-002");
         assertThat(PurchaseList.of(design.design(), design.changes()))
-                .anyMatch(purchase -> purchase.specification().equals("3 TB usable, local RAID, in HV02"));
+                .anyMatch(purchase -> purchase.specification().equals("3 TB usable, local RAID, in HV02 (new)"));
     }
 
     @ParameterizedTest

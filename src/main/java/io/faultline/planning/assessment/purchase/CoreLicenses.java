@@ -87,7 +87,7 @@ public final class CoreLicenses {
         List<String> notes = new ArrayList<>();
         notes.add("Every physical core is licensed, at least 8 per processor and 16 per host.");
         if (converted) {
-            notes.add("If you own Datacenter licenses for the ESXi hosts, state that edition.");
+            notes.add("Datacenter licenses that cover the ESXi hosts today would reduce this line.");
         }
         if (hosts.stream().anyMatch(host -> site.cores(host) == 0)) {
             notes.add("The cores are not specified, so this is the minimum.");

@@ -1,7 +1,6 @@
 package io.faultline.planning.report.summary;
 
 import io.faultline.advisor.LinkSizing;
-import io.faultline.advisor.ScenarioField;
 import io.faultline.advisor.TargetHardware;
 import io.faultline.planning.result.DesignResult;
 import io.faultline.planning.result.bill.BillLine;
@@ -45,7 +44,7 @@ public final class PurchaseSummary {
                 .filter(line -> line.kind() == PurchaseKind.HOST)
                 .toList();
         boolean vmware = design.conditions().stream().anyMatch(one -> one.kind() == DesignCondition.Kind.CONVERSION);
-        int existing = design.design().values().given().get(ScenarioField.HOSTS).orElse(0);
+        int existing = design.hostsToday().orElse(0);
         String use = "";
         if (!hosts.isEmpty() && hosts.stream().noneMatch(line -> line.site() == BillLine.Site.PRIMARY)) {
             use = "The new hosts are at the second site.";

@@ -5,7 +5,6 @@ import io.faultline.advisor.OrganizationPolicy;
 import io.faultline.advisor.RuleExemption;
 import io.faultline.advisor.Scenario;
 import io.faultline.advisor.ScenarioField;
-import io.faultline.advisor.Sentence;
 import io.faultline.advisor.facts.CheckOutcome;
 import io.faultline.planning.result.DesignAssumptions;
 import io.faultline.planning.result.DesignResult;
@@ -16,7 +15,6 @@ import io.faultline.planning.result.verdict.Phrases;
 import io.faultline.planning.result.verdict.RequirementVerdict;
 import io.faultline.planning.result.verdict.VerdictState;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,11 +93,6 @@ public final class EvidenceText {
 
     /// Returns the reasons, the questions and the conditions of a verdict, as sentences.
     public static List<String> details(RequirementVerdict verdict) {
-        return details(verdict, Phrases::cite);
-    }
-
-    /// Returns the same sentences, with the statements of rules worded by `cite`.
-    public static List<String> details(RequirementVerdict verdict, Function<Sentence, String> cite) {
         String lead = verdict.finalState() == VerdictState.UNKNOWN ? "Also required: " : "";
         Stream<String> conditions = verdict.finalState() == VerdictState.NOT_MET
                 ? Stream.of()
@@ -108,8 +101,8 @@ public final class EvidenceText {
                         Stream.concat(verdict.reasons().stream(), verdict.questions().stream())
                                 .filter(check -> verdict.finalState() != VerdictState.NOT_MET
                                         || check.result() == CheckOutcome.FAILED)
-                                .map(cite),
-                        Stream.concat(conditions, verdict.limits().stream().map(cite)))
+                                .map(Phrases::cite),
+                        Stream.concat(conditions, verdict.limits().stream().map(Phrases::cite)))
                 .toList();
     }
 }

@@ -62,7 +62,6 @@ public record RecordDraft(FailureSweeps sweeps, WorkshopDesigns designs, int ind
                                         environment,
                                         designs.inputs().inventory(),
                                         designs.sizing(),
-                                        designs.current(),
                                         both.getFirst(),
                                         both.getLast(),
                                         clusters.table(),

@@ -163,6 +163,10 @@ public final class RecordPage extends Div {
         simulation.setVisible(!record.hasEarlierDesign());
         save.set(report, origin.isEmpty() ? "" : origin + address);
         word.setReport(report);
+        word.setText(
+                record.hasEarlierDesign() || record.selection().proof().isPresent()
+                        ? "Save as Word"
+                        : "Save as Word, without simulated runs");
         sheet.removeAll();
         sheet.add(new ReportArticle(report));
         Optional.ofNullable(UI.getCurrent())

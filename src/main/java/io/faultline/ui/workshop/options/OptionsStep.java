@@ -7,7 +7,10 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.select.Select;
 import io.faultline.advisor.UnitPrices;
+import io.faultline.planning.report.BillOfMaterials;
 import io.faultline.planning.report.price.PriceList;
+import io.faultline.planning.report.summary.PriceTotal;
+import io.faultline.planning.report.summary.PurchaseSummary;
 import io.faultline.planning.report.text.Rejection;
 import io.faultline.planning.result.AssessmentSummary;
 import io.faultline.planning.result.ComparedDesigns;
@@ -44,7 +47,7 @@ public final class OptionsStep extends StepPane {
     private static final int HEADLINE_LENGTH = 82;
 
     private final H1 headline = new H1();
-    private final Div rejections = Pieces.div("options-rejections flow-result");
+    private final Div reasons = Pieces.div("options-reasons flow-result");
     private final Div remarks = Pieces.div("options-remarks flow-result");
     private final OptionsTable table;
     private final Select<FailedPart> addFailure = new Select<>();
@@ -82,7 +85,7 @@ public final class OptionsStep extends StepPane {
         add(
                 Pieces.div("flow-heading", headline, new WhyButton(state)),
                 requirements,
-                rejections,
+                reasons,
                 table,
                 remarks,
                 todayFailures);
@@ -100,7 +103,7 @@ public final class OptionsStep extends StepPane {
     protected void refresh() {
         AssessmentSummary summary = state.summary();
         boolean answered = summary.hasRequirements();
-        Stream.of(rejections, table, remarks, footerStart()).forEach(part -> part.setVisible(answered));
+        Stream.of(reasons, table, remarks, footerStart()).forEach(part -> part.setVisible(answered));
         requirements.setVisible(!answered && !state.isOutdated());
         if (!answered) {
             headline.setText(
@@ -152,7 +155,7 @@ public final class OptionsStep extends StepPane {
                 compared.columns().stream().map(state.summary().designs()::get).toList();
         table.arrange(ComparisonRow.of(shown, failures), today.isPresent(), compared.columns());
         table.markRows(part);
-        showRejections(shown);
+        showReasons(shown);
         today.ifPresent(column -> table.showToday(column, part, todayFailures.getText()));
         compared.columns().forEach(index -> table.showDesign(index, part));
         added.takeFocusTarget().ifPresent(table::focus);
@@ -165,15 +168,23 @@ public final class OptionsStep extends StepPane {
         }
     }
 
-    /// Says why the other columns lose against the recommended design.
-    private void showRejections(List<DesignResult> shown) {
-        rejections.removeAll();
+    /// Says what the recommended design takes, which the last rows may not show without scrolling, and why the other
+    /// columns lose against it.
+    private void showReasons(List<DesignResult> shown) {
+        reasons.removeAll();
         if (state.summary().isRecommended(0)) {
-            Rejection.of(
-                            new DecisionReasons(state.summary(), 0),
-                            state.inputs().given().prices(),
-                            shown)
-                    .forEach(rejection -> rejections.add(new Div(
+            DesignResult first = state.summary().designs().getFirst();
+            UnitPrices prices = state.inputs().given().prices();
+            reasons.add(new Div(
+                    Pieces.span("other-option-name", "To buy:"),
+                    new Text(" " + PurchaseSummary.of(first, true) + ". "
+                            + PriceTotal.of(first, prices)
+                                    .filter(_ ->
+                                            BillOfMaterials.of(first, prices).hasPrices())
+                                    .map(_ -> PriceTotal.describe(first, prices))
+                                    .orElse(""))));
+            Rejection.of(new DecisionReasons(state.summary(), 0), prices, shown)
+                    .forEach(rejection -> reasons.add(new Div(
                             Pieces.span("other-option-name", "Why not " + rejection.options() + "?"),
                             new Text(" " + rejection.reason()))));
         }

@@ -98,16 +98,18 @@ class WorkshopRecordTest {
     }
 
     @Test
-    void theVerdictOnTodaySaysThatItAssumesNoReplication() {
+    void theAppendixLeavesTodayUnknownUntilReplicationIsRuledOut() {
         services.facilitation.editScenario(
                 id,
                 given -> given.withDemands(
                         Scenario.of("test.yaml", "format: faultline/scenario/1\nneeds: { siteDisaster: { rpo: 15m } }")
                                 .demands()));
-        assertThat(record(designs())).contains("| Not met (assumed). ", "Existing replication is unknown");
+        assertThat(record(designs()))
+                .contains("| Site failure | Unknown | Are the VMs replicated")
+                .doesNotContain("Not met (assumed)");
 
         services.facilitation.editScenario(id, given -> given.with("secondSite", "no"));
-        assertThat(record(designs())).doesNotContain("Not met (assumed)", "Existing replication is unknown");
+        assertThat(record(designs())).doesNotContain("| Site failure | Unknown |");
     }
 
     private String record(WorkshopDesigns designs) {

@@ -87,7 +87,7 @@ class OptionsStepTest extends FlowFixture {
         List<String> names = browser.texts(".option-name h2");
 
         assertThat(names).hasSizeGreaterThan(1);
-        assertThat(String.join(" ", browser.texts(".options-rejections .other-option-name")))
+        assertThat(String.join(" ", browser.texts(".options-reasons .other-option-name")))
                 .contains(names.subList(1, names.size()))
                 .doesNotContain(names.getFirst() + "?");
     }
