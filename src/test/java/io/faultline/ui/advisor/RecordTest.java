@@ -59,7 +59,7 @@ class RecordTest extends BrowserlessTest {
                         "## Design",
                         "### Reasons",
                         "## Requirements and results",
-                        "The verdicts are calculated",
+                        "No random failures were simulated",
                         "| Site failure (Hyper-V Replica) | RPO 15 min, RTO 1 h |",
                         "## Sizing",
                         "## Assumptions",
