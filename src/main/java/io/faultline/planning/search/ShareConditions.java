@@ -50,9 +50,10 @@ final class ShareConditions {
             return List.of();
         }
         RequirementResult result = plan.designResults().get(index);
+        List<VmGroup> groups = groups(index);
         // Results for the same groups cite one estimate, so that the design does not list overlapping conditions.
         Set<SharedResource> deciding = IntStream.range(0, plan.designResults().size())
-                .filter(other -> groups(other).equals(groups(index)) && restsOnShare(other))
+                .filter(other -> restsOnShare(other) && groups(other).equals(groups))
                 .mapToObj(this::decidingResources)
                 .flatMap(List::stream)
                 .collect(Collectors.toSet());
@@ -62,7 +63,7 @@ final class ShareConditions {
                 .filter(deciding::contains)
                 .flatMap(resource -> describe(resource, estimated, protectedAlike(result.requirement())))
                 .toList();
-        List<String> names = groups(index).stream()
+        List<String> names = groups.stream()
                 .map(group -> group.name().isEmpty() ? "the other VMs" : group.name())
                 .toList();
         String share = figures.isEmpty() ? "" : Phrases.list(figures) + " for " + Phrases.shortList(names);

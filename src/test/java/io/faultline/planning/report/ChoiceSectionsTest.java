@@ -153,9 +153,9 @@ class ChoiceSectionsTest {
         String smaller = fewer + ", smaller hosts";
 
         assertThat(option(report(priced, fewer, DecisionNotes.NONE), smaller))
-                .containsPattern("It costs [\\d,]+ EUR more to buy");
+                .containsPattern("This alternative costs [\\d,]+ EUR more to buy");
         assertThat(option(report(priced, smaller, DecisionNotes.NONE), fewer + " (recommended)"))
-                .containsPattern("However, it costs [\\d,]+ EUR less to buy");
+                .containsPattern("This alternative costs [\\d,]+ EUR less to buy");
 
         assertThat(option(report(unpriced, fewer, DecisionNotes.NONE), smaller)).doesNotContain("costs");
         assertThat(signed(report(priced.replace("host: 20000, ", ""), fewer, DecisionNotes.NONE)))

@@ -57,11 +57,8 @@ public record Rejection(String options, String reason) {
                 .flatMap(option -> option.design().stream())
                 .filter(other -> other.failed().isEmpty())
                 .flatMap(other -> CheaperDesign.of(other, chosen, prices)
-                        .map(pair -> (alike.size() == 1 ? " However, it " : " However, " + other.name() + " ")
-                                + pair.costs())
-                        .or(() -> CheaperDesign.of(chosen, other, prices)
-                                .map(pair -> (alike.size() == 1 ? " It " : " " + other.name() + " ")
-                                        + pair.reversed().costs()))
+                        .or(() -> CheaperDesign.of(chosen, other, prices).map(CheaperDesign::reversed))
+                        .map(pair -> " " + (alike.size() == 1 ? "This alternative" : other.name()) + " " + pair.costs())
                         .stream())
                 .collect(Collectors.joining());
     }

@@ -175,19 +175,15 @@ public final class OptionsStep extends StepPane {
         if (state.summary().isRecommended(0)) {
             DesignResult first = state.summary().designs().getFirst();
             UnitPrices prices = state.inputs().given().prices();
-            reasons.add(new Div(
-                    Pieces.span("other-option-name", "To buy:"),
-                    new Text(" " + PurchaseSummary.of(first, true) + ". "
-                            + PriceTotal.of(first, prices)
-                                    .filter(_ ->
-                                            BillOfMaterials.of(first, prices).hasPrices())
-                                    .map(_ -> PriceTotal.describe(first, prices))
-                                    .orElse(""))));
+            String cost = BillOfMaterials.of(first, prices).hasPrices() ? " " + PriceTotal.describe(first, prices) : "";
+            addReason("To buy:", PurchaseSummary.of(first, true) + "." + cost);
             Rejection.of(new DecisionReasons(state.summary(), 0), prices, shown)
-                    .forEach(rejection -> reasons.add(new Div(
-                            Pieces.span("other-option-name", "Why not " + rejection.options() + "?"),
-                            new Text(" " + rejection.reason()))));
+                    .forEach(rejection -> addReason("Why not " + rejection.options() + "?", rejection.reason()));
         }
+    }
+
+    private void addReason(String lead, String text) {
+        reasons.add(new Div(Pieces.span("other-option-name", lead), new Text(" " + text)));
     }
 
     private void showRemarks() {
