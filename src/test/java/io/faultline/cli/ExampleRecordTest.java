@@ -32,7 +32,7 @@ class ExampleRecordTest {
 
         assertThat(text)
                 .contains(
-                        "(Failover Clustering) | RTO 2 min | – | Not met",
+                        "| Host failure: Databases | Not covered | With one host down, 240 GB",
                         "(Failover Clustering) | RTO 2 min | RPO 0 s, RTO 1 min 45 s |",
                         "Recommended; no verdict depends on it.",
                         "| VM groups | 2, without a workload type |",
